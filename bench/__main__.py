@@ -1,7 +1,5 @@
 """Runs the benchmarks. A run without arguments, or with --save, updates the manual and the README."""
 
-from __future__ import annotations
-
 import argparse
 import os
 import signal

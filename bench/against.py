@@ -4,8 +4,6 @@ Two runs of `make bench` differ by more than most changes. Here both versions ta
 with the same Python and libraries. Each has its own records. The parts follow the parts of `make bench`.
 """
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import math

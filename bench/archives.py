@@ -4,8 +4,6 @@ No client writes between the snapshot and the restore, so only a comparison of a
 ``BENCH_RESTORE`` sets another size in MB.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import tempfile

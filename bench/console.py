@@ -3,8 +3,6 @@
 Except for the first frame, the console and its peer run at the same time and observe the same cluster.
 """
 
-from __future__ import annotations
-
 import shutil
 import sys
 import time

@@ -3,8 +3,6 @@
 The browser runs in a console that is already connected. Starting etcdctl is a small part of the peer's time.
 """
 
-from __future__ import annotations
-
 import shlex
 import subprocess
 import sys

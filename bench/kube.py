@@ -1,7 +1,5 @@
 """Three pods in the Kubernetes lab: one poll, and how soon a deleted pod is noticed."""
 
-from __future__ import annotations
-
 import os
 import queue
 import time

@@ -3,8 +3,6 @@
 `make bench-kubeadm` runs this in the lab's network namespace. The peers are scripts on the node.
 """
 
-from __future__ import annotations
-
 import random
 import shutil
 import sys

@@ -1,7 +1,5 @@
 """What all benchmarks share: the result row, timers, and the interleaving of both sides."""
 
-from __future__ import annotations
-
 import contextlib
 import resource
 import shlex

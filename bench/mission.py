@@ -8,8 +8,6 @@ An action's time runs from its key to the review, and from `y` to the result. Th
 the operator, and includes the guard against typing ahead. Set ETCDTUI_LOG_FILE for the console's debug log.
 """
 
-from __future__ import annotations
-
 import json
 import shlex
 import time

@@ -5,8 +5,6 @@ runs etcdctl in a pod. The stopped pod is the last one, and a follower. Both sid
 ready, and until removed pods are gone.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import time

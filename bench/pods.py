@@ -1,7 +1,5 @@
 """Generates values that resemble Kubernetes pods: one structure, with random names, IDs and digests."""
 
-from __future__ import annotations
-
 import json
 import uuid
 from random import Random

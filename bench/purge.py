@@ -4,8 +4,6 @@ Both sides save the keys durably, and then delete the unchanged keys. The peer r
 one request, shows no review and does not pause.
 """
 
-from __future__ import annotations
-
 import sys
 import tempfile
 from collections.abc import Iterator

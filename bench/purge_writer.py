@@ -5,8 +5,6 @@ member is not hidden by the puts that could not be sent. `etcdctl del` ends so s
 p99, so the longest waits are compared. It saves nothing and checks nothing; the row shows both durations.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor

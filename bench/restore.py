@@ -11,8 +11,6 @@ For the salvage, all members are killed. One database loses its meta pages, and 
 `run_over_link` restores generated pods through a jump host. All connections share the link to that host.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

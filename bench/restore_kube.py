@@ -4,8 +4,6 @@ The peer is a kubectl script. It restores the snapshot beside the data of the ru
 StatefulSet to zero, swaps the directories in three helper pods, and scales back. It checks nothing.
 """
 
-from __future__ import annotations
-
 import base64
 import contextlib
 import http.client

@@ -1,7 +1,5 @@
 """Writes the results to bench/results.json and into docs/measurements.md and README.md."""
 
-from __future__ import annotations
-
 import json
 import os
 import platform

@@ -3,8 +3,6 @@
 etcd rejects a membership change until its peers have been connected for 5 s. Both sides start after that.
 """
 
-from __future__ import annotations
-
 import json
 import time
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """A TCP relay that adds a round-trip time, and can limit the bandwidth. It loses no packets."""
 
-from __future__ import annotations
-
 import contextlib
 import math
 import socket

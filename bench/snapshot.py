@@ -4,8 +4,6 @@ Both sides are whole commands, and both verify the checksum before they read. Th
 ``BENCH_SNAPSHOT`` sets the size of the large one in MB. The saved one has a quarter of that.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

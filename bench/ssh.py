@@ -8,8 +8,6 @@ because they share one machine. A first use starts with an empty state directory
 host, and only the link to it is slow.
 """
 
-from __future__ import annotations
-
 import contextlib
 import math
 import os

@@ -4,8 +4,6 @@ A whole process is compared with a whole process, and a poll on open connections
 on open connections.
 """
 
-from __future__ import annotations
-
 import sys
 import threading
 import time

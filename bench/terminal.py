@@ -1,7 +1,5 @@
 """Runs a command on a pseudo-terminal and records when its output arrives."""
 
-from __future__ import annotations
-
 import contextlib
 import fcntl
 import os

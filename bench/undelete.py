@@ -4,8 +4,6 @@ The peer is given the revision to read, and writes without checking for conflict
 deletion in the history.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 import tempfile

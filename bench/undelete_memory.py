@@ -1,7 +1,5 @@
 """The peak memory of `undelete --from`, for the file that a purge of Kubernetes Secrets has saved."""
 
-from __future__ import annotations
-
 import json
 import tempfile
 import time

@@ -3,8 +3,6 @@
 A page marks the place of a table with the lines ``<!-- generated: NAME -->`` and ``<!-- end -->``.
 """
 
-from __future__ import annotations
-
 import argparse
 import ast
 import inspect

@@ -1,7 +1,5 @@
 """MkDocs hooks for `make site`. The pages are written for the repository, so they also link out of docs/."""
 
-from __future__ import annotations
-
 import os
 import re
 from pathlib import Path

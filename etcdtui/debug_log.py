@@ -4,8 +4,6 @@ Users attach the log to public reports. So it never gets the text of an exceptio
 the body of a request, and the loggers of libraries do not write to it.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import logging

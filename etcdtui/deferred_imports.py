@@ -1,7 +1,5 @@
 """Shortens the start: postpones garbage collection, and the imports of libraries that we do not use."""
 
-from __future__ import annotations
-
 import contextlib
 import gc
 import sys

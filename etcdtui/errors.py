@@ -1,7 +1,5 @@
 """The errors that etcdtui raises deliberately, each with its exit code."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator, Mapping, Sequence
 

@@ -4,8 +4,6 @@
 etcdctl-compatible commands use etcdctl's codes; see `etcdtui.cli.etcdctl.lines`.
 """
 
-from __future__ import annotations
-
 import signal
 
 DONE = 0

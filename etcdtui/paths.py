@@ -1,7 +1,5 @@
 """Locations of etcdtui's files (XDG directories), and helpers for reading and writing them safely."""
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import os
@@ -12,6 +10,10 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import IO
 from urllib.parse import quote
+lazy import tempfile
+lazy import traceback
+
+lazy from etcdtui.debug_log import log_error, suppress
 
 _PACKAGE = Path(__file__).resolve().parent
 CHECKOUT = _PACKAGE.parent if (_PACKAGE.parent / "Makefile").is_file() else None
@@ -172,8 +174,6 @@ def replace_file(path: Path, text: str | bytes, *, mode: int = 0o600, durable: b
 
     Raises OSError if the file cannot be written. No temporary file is left behind.
     """
-    import tempfile  # imported lazily: it takes 5 ms, and most commands do not need it
-
     descriptor, name = tempfile.mkstemp(prefix=f".{path.name}.", dir=path.parent)
     try:
         with os.fdopen(descriptor, "wb") as stream:
@@ -192,8 +192,6 @@ def replace_file(path: Path, text: str | bytes, *, mode: int = 0o600, durable: b
 
 def save_record(path: Path, text: str, *, durable: bool = False) -> None:
     """Replace a state file that etcdtui can work without, and create its directory. Ignores disk errors."""
-    from etcdtui.debug_log import suppress  # shell completion must not wait for `logging`
-
     with suppress(OSError):
         path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
         replace_file(path, text, durable=durable)
@@ -201,10 +199,6 @@ def save_record(path: Path, text: str, *, durable: bool = False) -> None:
 
 def save_crash(error: BaseException) -> str:
     """Save an internal error's traceback without local variables; return a message that names the file."""
-    import traceback
-
-    from etcdtui.debug_log import log_error
-
     log_error("internal error", error)
     summary = f"internal error: {type(error).__name__} (--log-file FILE writes a log for a bug report)"
     file = state_dir() / f"crash-{time.strftime('%Y%m%d-%H%M%S')}-{os.getpid()}.log"

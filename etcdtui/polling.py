@@ -1,7 +1,5 @@
 """Waits for a condition by checking it at an interval."""
 
-from __future__ import annotations
-
 import fcntl
 import time
 from collections.abc import Callable, Iterator

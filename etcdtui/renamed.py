@@ -4,8 +4,6 @@ The command line, the configuration, the keymap and stored plans use this table.
 help or completion. A user who types one gets a notice with the current name.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 
 _NAMES: Mapping[str, Mapping[str, str]] = {

@@ -9,8 +9,6 @@ each channel and call. Polling five members on loopback with two cores took 2.02
 sequence, and 1.72 ms in five threads; after a pause of 50 ms, 3.41, 3.06 and 2.87 ms (medians of 200 polls).
 """
 
-from __future__ import annotations
-
 import heapq
 import itertools
 import threading

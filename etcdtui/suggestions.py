@@ -1,7 +1,5 @@
 """The commands and options that messages suggest."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Callable, Sequence

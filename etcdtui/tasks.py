@@ -4,8 +4,6 @@ Python cannot interrupt a thread. So a task waits on `Tasks.closed` instead of s
 whatever else it may block on. All threads are daemons: a call that hangs does not delay the exit.
 """
 
-from __future__ import annotations
-
 import contextlib
 import threading
 import time

@@ -1,7 +1,5 @@
 """Reads small user-specified files: kubeconfigs, certificates, keys, tokens and passwords."""
 
-from __future__ import annotations
-
 import codecs
 import errno
 import os

@@ -1,7 +1,5 @@
 """Stores the commit in the wheel and the source archive, for ``etcdtui --version``."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import subprocess

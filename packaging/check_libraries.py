@@ -3,8 +3,6 @@
 Usage: python packaging/check_libraries.py DIRECTORY GLIBC_VERSION
 """
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

@@ -1,7 +1,5 @@
 """Options and fixtures shared by several test folders."""
 
-from __future__ import annotations
-
 import argparse
 import gc
 import itertools

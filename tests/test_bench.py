@@ -1,7 +1,5 @@
 """Tests how benchmark results are collected and saved. No real benchmark runs here."""
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Imported packages are declared and locked, and the private names that etcdtui uses still exist."""
 
-from __future__ import annotations
-
 import ast
 import inspect
 import re

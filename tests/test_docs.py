@@ -1,7 +1,5 @@
 """Tests the documentation: links resolve, command lines run, recipes work and tables are complete."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

@@ -1,7 +1,5 @@
 """Tests the source layout: imports, the location of operation parts, and their documentation."""
 
-from __future__ import annotations
-
 import inspect
 import json
 import os

@@ -1,7 +1,5 @@
 """Tests `make help`, and that `make test` has the tests of the guarantees."""
 
-from __future__ import annotations
-
 import re
 import shlex
 import subprocess

@@ -1,7 +1,5 @@
 """A message names an option with `Option`, so that the console can show its own control instead of a flag."""
 
-from __future__ import annotations
-
 import ast
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Tests the published artifacts: release notes, the wheel and the Dockerfile."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import subprocess

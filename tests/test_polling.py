@@ -1,7 +1,5 @@
 """Waiting for conditions and file locks."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from etcdtui.polling import acquire_flock, wait_until

@@ -1,7 +1,5 @@
 """The thread pool that all clusters share."""
 
-from __future__ import annotations
-
 import queue
 import threading
 import time

@@ -1,7 +1,5 @@
 """Test timeouts are scaled up when the machine is CPU-starved."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from pathlib import Path

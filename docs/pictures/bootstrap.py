@@ -1,7 +1,5 @@
 """Generates the screenshots for the bootstrap page using both labs. Run `make pictures-bootstrap` as root."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import pwd

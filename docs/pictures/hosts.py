@@ -1,7 +1,5 @@
 """Generates the screenshots for the SSH pages using the hosts lab. Run `make pictures-hosts` as root."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import re

@@ -1,7 +1,5 @@
 """Generates the screenshots for the Kubernetes page using the lab. Run `make pictures-kube` as root."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import sys

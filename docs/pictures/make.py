@@ -1,7 +1,5 @@
 """Generates the README's screenshots from a real three-node cluster. Run `make pictures`."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 import os

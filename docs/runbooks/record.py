@@ -3,8 +3,6 @@
 A page has the name of its drill. Its console blocks run in order, and their output is replaced.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import re

@@ -3,8 +3,6 @@
 Each function stages a page's situation, runs the page, and checks that the data is still there.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -1,12 +1,14 @@
 """The command line: turns arguments into a configuration and runs a command."""
 
-from __future__ import annotations
-
 import atexit
 import gc
 import os
 import sys
 from collections.abc import Sequence
+
+lazy from etcdtui.cli import entrypoint
+lazy from etcdtui.cli.completion import complete
+lazy from etcdtui.paths import discard_unwritable
 
 
 def run() -> None:
@@ -20,8 +22,6 @@ def run() -> None:
     @atexit.register
     def end_process() -> None:
         if code is not None:
-            from etcdtui.paths import discard_unwritable
-
             for stream in (sys.stdout, sys.stderr):
                 discard_unwritable(stream)
             os._exit(code)
@@ -36,9 +36,5 @@ def main(argv: Sequence[str] | None = None) -> int:
     args = sys.argv[1:] if argv is None else argv
     if args[:1] == ["--complete"]:
         # Skip the slow imports, because the shell waits for completion on every Tab.
-        from etcdtui.cli.completion import complete
-
         return complete(args[1:])
-    from etcdtui.cli import entrypoint
-
     return entrypoint.main(args)

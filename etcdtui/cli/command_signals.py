@@ -1,7 +1,5 @@
 """Stops a command gracefully on SIGTERM, SIGHUP, Ctrl+C or its deadline. A plan survives SIGHUP."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import signal
@@ -12,17 +10,14 @@ from collections.abc import Callable, Iterator
 from concurrent.futures import Future
 from functools import partial
 from types import FrameType
-from typing import TYPE_CHECKING
 
 from etcdtui.cli.output.printing import can_redraw
 from etcdtui.debug_log import suppress
 from etcdtui.runtime import lost_terminal
 from etcdtui.tasks import Tasks
-
-if TYPE_CHECKING:
-    from etcdtui.ops.engine.cancelling import End
-    from etcdtui.ops.engine.plan import Plan
-    from etcdtui.ops.engine.runner import Progress
+lazy from etcdtui.ops.engine.cancelling import End
+lazy from etcdtui.ops.engine.plan import Plan
+lazy from etcdtui.ops.engine.runner import Progress
 
 DEADLINE = signal.SIGALRM
 """The signal that is raised when the deadline expires."""

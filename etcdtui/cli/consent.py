@@ -1,7 +1,5 @@
 """Reads the flags that waive safety checks, and suggests them after a refusal."""
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """Runs a command and converts its errors to messages and exit codes."""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import errno
@@ -25,6 +23,8 @@ from etcdtui.model.cluster_names import with_short_name
 from etcdtui.model.text import sanitize
 from etcdtui.paths import discard_unwritable, save_crash
 from etcdtui.suggestions import Invocation
+lazy from etcdtui.cli.etcdctl.surplus import take_profile
+lazy from etcdtui.cli.parsing.corrections import correction, snapshot_correction
 
 COMMANDS = {
     "launch": "launch:launch",
@@ -125,8 +125,6 @@ def _run_and_report(argv: Sequence[str] | None, log: contextlib.ExitStack) -> in
         if log_path is not None:
             log.enter_context(log_file.writing(log_path, parsed.command, getattr(parsed, "config", None)))
         if args[0] in LINES and args[0] != "ctl":
-            from etcdtui.cli.etcdctl.surplus import take_profile
-
             take_profile(parsed, args)
         code = _run(parsed)
         sys.stdout.flush()
@@ -154,8 +152,6 @@ def _with_right_line(error: EtcdtuiError, args: Sequence[str]) -> EtcdtuiError:
     """Return an error that shows the line that was meant, or else the original one."""
     if Output.as_etcdctl or not error.exit_code:
         return error
-    from etcdtui.cli.parsing.corrections import correction, snapshot_correction
-
     # Once a cluster is open, the order of the arguments was right.
     if isinstance(error, UsageError) and not Output.cluster and (corrected := correction(args)):
         return corrected

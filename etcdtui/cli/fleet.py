@@ -1,7 +1,5 @@
 """Runs a command on several clusters in parallel and prints one line or JSON object per cluster."""
 
-from __future__ import annotations
-
 import argparse
 import math
 import signal

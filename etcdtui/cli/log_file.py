@@ -1,18 +1,18 @@
 """The flag `--log-file`, which every command accepts in any position before ``--``."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import re
 import sys
 from collections.abc import Iterator, Sequence
 from pathlib import Path
+lazy from importlib import metadata
 
 from etcdtui import debug_log, paths
 from etcdtui.cli.version import version_line
 from etcdtui.errors import UsageError
 from etcdtui.user_files import user_path
+lazy from etcdtui.model.redaction import without_logins
 
 FLAG = "--log-file"
 VARIABLE = "ETCDTUI_LOG_FILE"
@@ -39,8 +39,6 @@ def split(argv: Sequence[str]) -> tuple[list[str], str | None]:
 @contextlib.contextmanager
 def writing(path: str, command: str, config: str | None) -> Iterator[None]:
     """Write the log during the block. `config` is the value of ``--config``. Raises UsageError."""
-    from etcdtui.model.redaction import without_logins
-
     if not path:
         raise UsageError(f"{FLAG} needs a file name", f"for example, {FLAG} etcdtui.log")
     file = user_path(path)
@@ -83,8 +81,6 @@ def _is_binary(file: Path) -> bool:
 
 
 def _versions() -> Iterator[str]:
-    from importlib import metadata
-
     system = os.uname()
     yield version_line()
     yield f"Python {sys.version.split()[0]}"

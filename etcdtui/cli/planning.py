@@ -1,7 +1,5 @@
 """Creates the plan for the action given on the command line."""
 
-from __future__ import annotations
-
 import argparse
 import math
 import time

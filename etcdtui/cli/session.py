@@ -1,7 +1,5 @@
 """Opens the selected cluster for a command."""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import sys
@@ -9,7 +7,6 @@ import time
 from collections.abc import Iterator
 from functools import partial
 from importlib import import_module
-from typing import TYPE_CHECKING
 
 from etcdtui.cli.command_signals import deferred_signals
 from etcdtui.cli.output.printing import print_error
@@ -24,9 +21,10 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.base import Provider
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime import lost_terminal
-
-if TYPE_CHECKING:
-    from etcdtui.runtime.session import Session
+lazy from etcdtui.config.record_names import take_announcement
+lazy from etcdtui.model.state.availability import reason_of
+lazy from etcdtui.runtime.keys.revisions import NothingAnswers
+lazy from etcdtui.runtime.session import Session
 
 GRPC_PACKAGE = "etcdtui.etcd.rpc"
 CONNECT_TIMEOUT = 20.0
@@ -97,9 +95,6 @@ def running(
         on_failure.callback(provider.close)
         # The logins proceed during the imports.
         provider.observer.start_connecting()
-        from etcdtui.config.record_names import take_announcement
-        from etcdtui.runtime.session import Session
-
         session = Session.of(provider, profile, settings, read_only=read_only)
         on_failure.pop_all()
     with contextlib.closing(session):
@@ -131,9 +126,6 @@ def _print_warnings(provider: Provider) -> None:
 
 def readable(args: argparse.Namespace, stack: contextlib.ExitStack, *, read_only: bool = True) -> Session:
     """Return a session whose keys can be read, open until the stack is closed. Raises NothingAnswers."""
-    from etcdtui.model.state.availability import reason_of
-    from etcdtui.runtime.keys.revisions import NothingAnswers
-
     session = stack.enter_context(opened(args, read_only=read_only))
     state = session.settled()
     rows = state.rows

@@ -1,7 +1,5 @@
 """Selects the cluster from the command line, and prompts for secrets on the terminal."""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import dataclasses
@@ -17,7 +15,6 @@ from collections.abc import Callable, Iterator, Mapping
 from fnmatch import fnmatchcase
 from functools import cache
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from etcdtui.cli.output.printing import Prompts, print_error
 from etcdtui.cli.output.results import Output
@@ -41,9 +38,10 @@ from etcdtui.providers.base import NoPrompter, Prompter
 from etcdtui.suggestions import Invocation
 from etcdtui.ui.keymap import KEYS
 from etcdtui.user_files import user_path
-
-if TYPE_CHECKING:
-    from etcdtui.config.remote import KubeProfile, SshProfile
+lazy from etcdtui.config.remote import KubeProfile, SshProfile, this_host_name
+lazy from etcdtui.config.yaml_tree import did_you_mean
+lazy from etcdtui.ops.registry import ACTIONS
+lazy from etcdtui.providers.installed import has_etcd
 
 TARGET_ARGUMENTS = (
     "local", "dir", "this_host", "ssh", "jump", "ssh_transport", "container", "endpoints",
@@ -87,8 +85,6 @@ def read_config(args: argparse.Namespace, *, check_keymap: bool = False, require
 
 def default_keys() -> dict[str, str]:
     """Return the default keys of everything in ``ui.keymap``, by ID."""
-    from etcdtui.ops.registry import ACTIONS
-
     return {key.id: key.keys for key in KEYS} | {f"action.{action.id}": action.key for action in ACTIONS}
 
 
@@ -100,8 +96,6 @@ def choose(args: argparse.Namespace, config: Config, environ: Mapping[str, str] 
         is_default = profile.name == config.default
         announce_cluster(args, config, profile.short_name, AS_DEFAULT if is_default else FROM_VARIABLE)
     if args.ssh_transport:
-        from etcdtui.config.remote import SshProfile
-
         if not isinstance(profile, SshProfile):
             raise UsageError("--ssh-transport requires --ssh or a profile of kind ssh")
         profile = dataclasses.replace(profile, ssh_transport=args.ssh_transport)
@@ -109,8 +103,6 @@ def choose(args: argparse.Namespace, config: Config, environ: Mapping[str, str] 
     given = {name: value for name in _KUBE_OVERRIDES if (value := getattr(args, name))}
     if not given:
         return profile
-    from etcdtui.config.remote import KubeProfile
-
     if not isinstance(profile, KubeProfile):
         raise UsageError(f"{_flag(next(iter(given)))} requires --context or a profile of kind kube")
     if args.kubeconfig:
@@ -236,8 +228,6 @@ def _selected(args: argparse.Namespace, config: Config, environ: Mapping[str, st
 
 def _as_user(profile: Profile, given: str, environ: Mapping[str, str]) -> Profile:
     """Return a profile with the etcd user of ``--user``. Another user does not get the stored password."""
-    from etcdtui.config.remote import KubeProfile, SshProfile
-
     user, password = split_user(given, environ.get("ETCDCTL_PASSWORD", ""))
     if isinstance(profile, SshProfile):
         if split_user(given)[1]:
@@ -285,8 +275,6 @@ def _host_flag(args: argparse.Namespace) -> str:
 
 
 def _ssh(args: argparse.Namespace) -> SshProfile:
-    from etcdtui.config.remote import SshProfile, this_host_name
-
     user, password = split_user(args.user or "")
     if password:
         raise UsageError(
@@ -304,8 +292,6 @@ def _ssh(args: argparse.Namespace) -> SshProfile:
 
 
 def _kube(args: argparse.Namespace) -> KubeProfile:
-    from etcdtui.config.remote import KubeProfile
-
     if args.statefulset and args.static_pods:
         raise UsageError("--statefulset and --static-pods cannot be combined")
     if args.selector and (args.statefulset or args.static_pods):
@@ -386,8 +372,6 @@ def by_name(name: str, config: Config) -> Profile:
         return config.profiles[name]
     if name == DEMO:
         return local(None)
-    from etcdtui.config.yaml_tree import did_you_mean
-
     known = did_you_mean(name, {*config.profiles, DEMO})
     raise UsageError(f"unknown profile {name!r}{known}", _where(config))
 
@@ -417,8 +401,6 @@ def _plain(args: argparse.Namespace, config: Config, environ: Mapping[str, str])
                     f"no cluster specified: {value} was read as the {what}, which is the first argument",
                     f"`etcdtui {args.command} --help` shows all arguments",
                 )
-        from etcdtui.providers.installed import has_etcd
-
         names = ", ".join(sorted(known))
         if has_etcd():
             raise UsageError(

@@ -1,7 +1,5 @@
 """The version for bug reports."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import etcdtui

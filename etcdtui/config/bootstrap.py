@@ -1,7 +1,5 @@
 """Converts between a profile's `bootstrap` section and a bootstrap plan."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any

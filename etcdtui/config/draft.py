@@ -1,7 +1,5 @@
 """The bootstrap wizard's draft: the entered values, their validation, and the resulting profile."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace

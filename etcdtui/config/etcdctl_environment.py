@@ -1,11 +1,10 @@
 """Reads etcdctl's environment variables: ETCDCTL_ENDPOINTS, ETCDCTL_CACERT and others."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+lazy import csv
 
 from etcdtui.config.profiles import endpoint, split_user
 from etcdtui.errors import UsageError
@@ -81,8 +80,6 @@ def _endpoints(value: str) -> tuple[str, ...]:
     # Parse the value as one CSV record, like cobra's StringSlice.
     fields = value.split(",")
     if '"' in value:
-        import csv
-
         fields = next(csv.reader([value]), [])
     urls = []
     for item in filter(None, map(str.strip, fields)):

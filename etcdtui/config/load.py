@@ -1,7 +1,5 @@
 """Finds and reads the configuration file."""
 
-from __future__ import annotations
-
 import os
 import stat
 from collections.abc import Callable, Mapping
@@ -12,6 +10,8 @@ from etcdtui.config.profiles import ClientProfile, Config
 from etcdtui.errors import ConfigError
 from etcdtui.model.text import sanitize
 from etcdtui.user_files import decode_text, read_user_file, user_path
+lazy from etcdtui.config.parse import parse
+lazy from etcdtui.config.yaml_tree import Tree, compose
 
 MAX_BYTES = 1_000_000
 """A size limit, in case a device or log file is given by mistake."""
@@ -42,10 +42,6 @@ def load(
         if required:
             raise ConfigError(str(file), None, "", "file not found") from None
         return Config()
-    # Without a configuration file, the YAML parser is not imported.
-    from etcdtui.config.parse import parse
-    from etcdtui.config.yaml_tree import Tree, compose
-
     root = compose(str(file), text)
     if root is None:
         return Config(file=file)

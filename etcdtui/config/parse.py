@@ -1,13 +1,11 @@
 """Converts YAML nodes to typed settings and profiles."""
 
-from __future__ import annotations
-
 import dataclasses
 import re
 from collections.abc import Callable, Mapping
 from importlib.util import find_spec
 from pathlib import Path
-from typing import TYPE_CHECKING, TypedDict
+from typing import TypedDict
 from urllib.parse import urlsplit
 
 import yaml
@@ -40,9 +38,9 @@ from etcdtui.errors import ConfigError
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.column_choice import STATUS_COLUMN_KEYS, is_column
 from etcdtui.paths import install_command
-
-if TYPE_CHECKING:
-    from etcdtui.model.bootstrap.plan import HostsBootstrap, KubeBootstrap
+lazy from etcdtui.config.bootstrap import hosts_bootstrap, kube_bootstrap
+lazy from etcdtui.model.bootstrap.plan import HostsBootstrap, KubeBootstrap
+lazy from etcdtui.model.findings.rules import RULES
 
 Actions = Callable[[], Mapping[str, str]]
 """A function that returns each action's default keys by ID."""
@@ -309,8 +307,6 @@ def _apprise_urls(tree: Tree) -> tuple[str, ...]:
 
 
 def _alert_durations(tree: Tree) -> tuple[tuple[str, float], ...]:
-    from etcdtui.model.findings.rules import RULES
-
     tree.only([*(rule.name for rule in RULES if rule.limit), RECORD_CHECK], "check")
     expected = "a time such as 0s, 90s, 10m or 1h"
 
@@ -487,14 +483,10 @@ def _kube(tree: Tree, common: _Common) -> Profile:
 
 
 def _hosts_bootstrap(section: Tree, hosts: tuple[str, ...], *, client: bool) -> HostsBootstrap:
-    from etcdtui.config.bootstrap import hosts_bootstrap
-
     return hosts_bootstrap(section, hosts, client=client)
 
 
 def _kube_bootstrap(section: Tree, *, client: bool) -> KubeBootstrap:
-    from etcdtui.config.bootstrap import kube_bootstrap
-
     return kube_bootstrap(section, client=client)
 
 

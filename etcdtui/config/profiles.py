@@ -1,7 +1,5 @@
 """Typed settings and profiles, and parsers for durations and endpoints. This module does not use YAML."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field

@@ -4,8 +4,6 @@ The first cluster uses the plain name, and so inherits the files of earlier vers
 and so on. A file in ``clusters/`` lists the routes over which the clusters of each name were seen.
 """
 
-from __future__ import annotations
-
 import contextlib
 import fcntl
 import json
@@ -24,6 +22,7 @@ from etcdtui.model.location import Location
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.polling import attempts
+lazy from etcdtui.config.reunion import merge_files
 
 FORMAT = 1
 SPLIT_EVENT = "identity"
@@ -185,8 +184,6 @@ def _reunite(shared: str, stored: list[_Route]) -> list[_Route]:
             relations = {one.relation(other) for one in ours for other in theirs}
             if Relation.SAME not in relations or Relation.OTHER in relations:
                 continue
-
-            from etcdtui.config.reunion import merge_files  # noqa: PLC0415  # few accounts ever need it
 
             try:
                 is_merged = merge_files(_numbered(shared, number), _numbered(shared, lower))

@@ -1,7 +1,5 @@
 """Merges two sets of a cluster's state files, after it got a profile or an earlier version split them."""
 
-from __future__ import annotations
-
 import glob
 import json
 import sqlite3

@@ -1,7 +1,5 @@
 """Reads the small JSON records in the state directory. Only a file that does not exist counts as absent."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Adds or edits a profile in a configuration file while preserving the file's comments."""
 
-from __future__ import annotations
-
 import os
 import re
 import stat

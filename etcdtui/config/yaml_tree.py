@@ -1,7 +1,5 @@
 """Wraps YAML nodes with their file, line and key, for error messages."""
 
-from __future__ import annotations
-
 import difflib
 import os
 import re

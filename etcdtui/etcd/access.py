@@ -1,17 +1,14 @@
 """The connection settings for an endpoint: address, certificates and etcd user."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import IO, TYPE_CHECKING, Any
+from typing import IO, Any
+lazy import ssl
+lazy import tempfile
 
 from etcdtui.errors import NotPermitted
-
-if TYPE_CHECKING:
-    import ssl
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,8 +45,6 @@ def anonymous_file() -> IO[bytes]:
     """Return a file without a name, in memory if the system supports it. Closing it deletes it."""
     if hasattr(os, "memfd_create"):
         return os.fdopen(os.memfd_create("client"), "w+b")
-
-    import tempfile  # imported lazily: it takes 5 ms
 
     return tempfile.TemporaryFile()
 

@@ -1,7 +1,5 @@
 """Reads etcd's users and roles, and decides who may read or write a key."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import NamedTuple
 

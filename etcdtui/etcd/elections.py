@@ -3,8 +3,6 @@
 The messages are those of ``node.go`` in etcd's raft library, and are the same in etcd 3.4 to 3.7.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

@@ -4,8 +4,6 @@ This module does not import gRPC. Status codes are passed by name and details as
 output can be explained too. The etcd strings come from ``api/v3rpc/rpctypes/error.go`` and etcd's log.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from urllib.parse import urlsplit
@@ -25,6 +23,8 @@ from etcdtui.errors import (
 )
 from etcdtui.etcd.access import Target
 from etcdtui.model.text import sanitize
+lazy from etcdtui.model import tls_errors
+lazy from etcdtui.model.tls_errors import Hint
 
 
 @dataclass(frozen=True, slots=True)
@@ -278,9 +278,6 @@ _CONNECTING: tuple[tuple[str, str, str], ...] = (
 
 
 def _tls_error(details: str, target: Target) -> TlsFailed | None:
-    from etcdtui.model import tls_errors
-    from etcdtui.model.tls_errors import Hint
-
     host = _host(target)
     has_certificate = target.tls is not None and bool(target.tls.cert)
     is_tls = target.tls is not None or target.url.startswith("https:")
@@ -314,8 +311,6 @@ def _tls_error(details: str, target: Target) -> TlsFailed | None:
 
 def needs_other_tls_files(error: EtcdError) -> bool:
     """Return whether another CA or client certificate may solve an error."""
-    from etcdtui.model import tls_errors
-
     known = tls_errors.recognize(error.details)
     if known is None:
         return isinstance(error, CertificateRefused) and bool(

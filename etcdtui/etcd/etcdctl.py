@@ -4,8 +4,6 @@ Each request starts a process and takes tens of milliseconds. A failed member is
 poll.
 """
 
-from __future__ import annotations
-
 import base64
 import json
 import re

@@ -1,7 +1,5 @@
 """Finds the line of etcd's log that explains why it has exited."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

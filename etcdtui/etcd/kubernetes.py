@@ -1,7 +1,5 @@
 """Recognizes a store of Kubernetes by its keys."""
 
-from __future__ import annotations
-
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.kubernetes.keys import ROOTS

@@ -1,7 +1,5 @@
 """Recognizes what a lease is used for by its keys: locks, Patroni, Kubernetes and etcdtui itself."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Mapping
 from enum import StrEnum

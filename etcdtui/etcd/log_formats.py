@@ -1,7 +1,5 @@
 """Extracts etcd's own lines from the logs of container runtimes and Kubernetes distributions."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 

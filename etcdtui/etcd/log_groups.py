@@ -1,7 +1,5 @@
 """Groups the warnings and errors of a member's log by message. The log is untrusted text."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import replace

@@ -4,8 +4,6 @@ etcd's counters do not name the client. Without this log, a diagnosis would repo
 one, or the retries of a plan, as the errors of an application.
 """
 
-from __future__ import annotations
-
 import os
 import time
 from collections import Counter

@@ -1,7 +1,5 @@
 """Finds the Patroni clusters in a member's keys, without quorum and with a limited number of requests."""
 
-from __future__ import annotations
-
 import heapq
 import time
 from collections.abc import Iterator, Mapping

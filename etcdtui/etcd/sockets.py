@@ -3,8 +3,6 @@
 Loopback ports would be open to all users of the machine, which may be a shared jump host.
 """
 
-from __future__ import annotations
-
 import fcntl
 import itertools
 import os
@@ -19,6 +17,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 from weakref import WeakKeyDictionary
+lazy import tempfile
 
 from etcdtui.debug_log import suppress
 from etcdtui.tasks import Tasks
@@ -51,8 +50,6 @@ def make_directory(*, is_for_others: bool = False) -> Path:
     Args:
         is_for_others: whether another process creates a socket in it, so that the path itself must be short.
     """
-    import tempfile  # imported lazily: most connections need no socket file
-
     parent = Path(tempfile.gettempdir())
     if len(bytes(parent)) > _MAX_PARENT_LENGTH and (is_for_others or not _OPEN_FILES.is_dir()):
         parent = Path("/tmp")  # noqa: S108  # the directory inside it is private

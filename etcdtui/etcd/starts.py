@@ -1,7 +1,5 @@
 """Reads the starts of etcd from its log: when it became ready, and with which settings."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Response types for etcd's key, watch, lease, role, hash and metrics requests."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple, Protocol, runtime_checkable

@@ -8,7 +8,6 @@ from enum import StrEnum
 from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
-import etcdtui
 from etcdtui.model.cluster_names import shorten
 from etcdtui.model.distributions import Server
 from etcdtui.model.location import Location
@@ -18,8 +17,8 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.suggestions import CURRENT_CONTEXT, Kubectl
 
 if TYPE_CHECKING:
-    import etcdtui.model.monitoring.measures
-    import etcdtui.model.observed.facts
+    from etcdtui.model.monitoring.measures import Measures
+    from etcdtui.model.observed.facts import ClusterFacts
 
 REVISION_INTERVAL = 10.0
 """Minimum seconds between two entries of the revision history."""
@@ -552,9 +551,9 @@ class ClusterState:
     members_denied: bool = False
     """Whether `members_error` is a missing permission, so that a retry cannot help."""
     # Fully qualified, so that the history can resolve the type and startup does not have to import it.
-    measures: Mapping[str, etcdtui.model.monitoring.measures.Measures] = field(default_factory=dict)
+    measures: Mapping[str, Measures] = field(default_factory=dict)
     """Performance figures by endpoint, for the members whose metrics are scraped."""
-    facts: etcdtui.model.observed.facts.ClusterFacts | None = None
+    facts: ClusterFacts | None = None
     """A summary of the certificates and settings. None until they have been read."""
     backups: BackupState | None = None
     """None if no snapshots are scheduled or their state is unknown."""

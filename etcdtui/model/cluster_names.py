@@ -3,8 +3,6 @@
 Files, alerts and JSON have the long name, which is made of the arguments that select the cluster.
 """
 
-from __future__ import annotations
-
 import re
 
 from etcdtui.model.text import QUOTED

@@ -3,8 +3,6 @@
 docs/decisions/0022-comparing-copies.md has the argument behind each `Proof`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import Enum, auto

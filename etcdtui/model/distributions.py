@@ -1,7 +1,5 @@
 """The servers of k3s, RKE2 and k0s, which run etcd as one of their parts: their paths and commands."""
 
-from __future__ import annotations
-
 import posixpath
 import shlex
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Durations that operators type, such as ``1h30m``."""
 
-from __future__ import annotations
-
 import re
 
 _UNITS = {"week": 604_800, "day": 86_400, "hour": 3600, "minute": 60, "second": 1}

@@ -3,8 +3,6 @@
 Data without a number has format 1. Some records omit the 1, because older releases reject unknown keys.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

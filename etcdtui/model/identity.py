@@ -4,8 +4,6 @@ The same name and cluster ID mean the same cluster, unless evidence shows two: a
 member with two processes at once. A route is no evidence. See docs/decisions/0019-cluster-identity.md.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import replace
 from enum import Enum, auto

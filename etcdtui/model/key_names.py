@@ -1,7 +1,5 @@
 """Shows the name of a key, which may have any bytes, so that different keys look different."""
 
-from __future__ import annotations
-
 import shlex
 
 

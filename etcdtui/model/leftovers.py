@@ -1,7 +1,5 @@
 """The table of everything that etcdtui leaves on a node or in Kubernetes. `make docs` prints it."""
 
-from __future__ import annotations
-
 import hashlib
 import re
 from collections.abc import Callable, Iterable

@@ -1,7 +1,5 @@
 """A cluster's machines and the route to them. `etcdtui.model.identity` compares these values."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The verdict's next step for missing members. The way that loses nothing always comes first."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 Code decides on their fields. Their texts are only displayed, so they can be reworded freely.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from enum import StrEnum

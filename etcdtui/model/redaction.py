@@ -4,8 +4,6 @@ The value of one of etcd's settings or variables is shown only if it is known to
 no such list, so there a secret is recognized by its name or by its place in a URL.
 """
 
-from __future__ import annotations
-
 import re
 from functools import cache
 from urllib.parse import unquote

@@ -1,7 +1,5 @@
 """Sanitizes text and formats sizes, durations and plurals."""
 
-from __future__ import annotations
-
 import math
 import re
 import unicodedata

@@ -12,8 +12,6 @@ rejected side, and any other error by the rejecter. The texts are templates with
 - ``name``: the name or address that the certificate lacks
 """
 
-from __future__ import annotations
-
 import re
 from enum import Enum, auto
 from functools import lru_cache

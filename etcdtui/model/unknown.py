@@ -4,8 +4,6 @@ A probe returns `Presence` for a yes-or-no question, and ``T | Unknown`` for a v
 use of such a value and a plain ``if`` on a `Presence`, so each caller has to decide what unknown means.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from enum import Enum

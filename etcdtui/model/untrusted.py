@@ -1,7 +1,5 @@
 """Bounded parsers for untrusted output from hosts, processes and servers. They raise only ValueError."""
 
-from __future__ import annotations
-
 import json
 import zlib
 from typing import Any

@@ -4,8 +4,6 @@ Screens, exit codes, findings and alerts only present it. Unknown is never healt
 action that gives up data.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import lru_cache

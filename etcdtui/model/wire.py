@@ -1,7 +1,5 @@
 """Decodes and encodes the protobuf wire format without a schema. The input to decode is untrusted."""
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterator
 from typing import Any

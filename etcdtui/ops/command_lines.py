@@ -1,7 +1,5 @@
 """The command lines that run actions. `diagnose` prints them, and the console copies them."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Sequence

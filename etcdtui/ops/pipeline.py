@@ -7,8 +7,6 @@
 All of this must be idempotent, because the steps of a resumed plan have been through it before.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from typing import Literal, Protocol

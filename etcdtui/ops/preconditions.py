@@ -3,8 +3,6 @@
 CONTRIBUTING.md has the recipe for a new one.
 """
 
-from __future__ import annotations
-
 from etcdtui.ops.actions.access.auth import check_auth_admits_clients, check_can_change_users
 from etcdtui.ops.actions.addresses import check_endpoints_stay, check_no_quorum
 from etcdtui.ops.actions.bootstrap import check_name_typed, check_no_other_cluster, check_serves_nobody

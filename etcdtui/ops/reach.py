@@ -1,7 +1,5 @@
 """Refuses actions that need a node which the profile does not reach, and names the missing flag."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The registry of all actions."""
 
-from __future__ import annotations
-
 from etcdtui.model.health import Remedy
 from etcdtui.ops.actions import addresses, bootstrap, keys
 from etcdtui.ops.actions import backups as backup_actions

@@ -1,14 +1,10 @@
 """The actions that have a key. The console binds and lists them without loading any planner."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from etcdtui.providers.base import Provider, is_managed
-
-if TYPE_CHECKING:
-    from etcdtui.ops.engine.action import Action
+lazy from etcdtui.ops.engine.action import Action
 
 
 class Shortcut(NamedTuple):

@@ -1,7 +1,5 @@
 """`Provider`, its read-only form, and the prompts and credentials that it needs to connect."""
 
-from __future__ import annotations
-
 import time
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Sequence
@@ -18,14 +16,11 @@ from etcdtui.providers.released.names import HasNodes as HasNodes
 from etcdtui.providers.released.names import Startable as Startable
 from etcdtui.providers.released.names import StartStop as StartStop
 from etcdtui.providers.released.names import find_in_parts, is_flat
-
-if TYPE_CHECKING:
-    from etcdtui.providers.parts.hosts import ControlPlanes, HostAccess
-    from etcdtui.providers.parts.leftovers import Leftovers
-    from etcdtui.providers.parts.nodes import Data, Lifecycle, Locking, Provisioning, Settings
-    from etcdtui.providers.parts.orchestration import Orchestration
-    from etcdtui.providers.setup.bootstrap import Bootstrappable
-
+lazy from etcdtui.providers.parts.hosts import ControlPlanes, HostAccess
+lazy from etcdtui.providers.parts.leftovers import Leftovers
+lazy from etcdtui.providers.parts.nodes import Data, Lifecycle, Locking, Provisioning, Settings
+lazy from etcdtui.providers.parts.orchestration import Orchestration
+lazy from etcdtui.providers.setup.bootstrap import Bootstrappable
 
 STOP_TIMEOUT = 90.0
 """Timeout in seconds for a graceful stop, the same as systemd's default.

@@ -1,7 +1,5 @@
 """The parts that a step needs. Each function raises NotOffered if the provider lacks its part."""
 
-from __future__ import annotations
-
 from typing import Protocol
 
 from etcdtui.errors import NotOffered

@@ -1,18 +1,14 @@
 """Runs a command on this machine, and logs its name, duration and exit code."""
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from etcdtui.debug_log import logger, timed
 from etcdtui.providers.script import Script
-
-if TYPE_CHECKING:
-    from etcdtui.etcd.sockets import IoTasks
+lazy from etcdtui.etcd.sockets import IoTasks
 
 LOG = logger("local")
 

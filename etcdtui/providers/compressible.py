@@ -1,7 +1,5 @@
 """Decides whether data is worth compressing for a transfer to or from a node."""
 
-from __future__ import annotations
-
 import zlib
 from collections.abc import Callable
 

@@ -1,7 +1,5 @@
 """Discovers clusters that have no profile, on this machine and in the kubeconfig's contexts."""
 
-from __future__ import annotations
-
 import os
 import socket
 import tempfile

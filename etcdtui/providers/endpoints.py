@@ -1,7 +1,5 @@
 """The provider for a cluster that is known only by its client URLs, and the parser for those URLs."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from urllib.parse import urlsplit
 
@@ -13,6 +11,7 @@ from etcdtui.model.location import Location
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import LoggedIn, Provider
 from etcdtui.providers.machine import qualified
+lazy from etcdtui.etcd.rpc import dial
 
 _HINT = "write it as host:2379, https://host:2379, http://[::1]:2379 or unix:///run/etcd.sock"
 
@@ -150,8 +149,6 @@ class EndpointsProvider(Provider, LoggedIn):
 
         Raises ProviderError if `url` is invalid, since a member can advertise any string.
         """
-        from etcdtui.etcd.rpc import dial
-
         return dial(target(url, self._tls, self._login))
 
     def close(self) -> None:

@@ -1,13 +1,12 @@
 """Creates the provider for a profile. Reads its certificates and password, but does not connect."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, NamedTuple, cast
+from typing import NamedTuple, cast
+lazy import subprocess
 
 from etcdtui import paths
 from etcdtui.config.profiles import ClientProfile, EndpointsProfile, LocalProfile, Profile, TlsPaths
@@ -24,12 +23,20 @@ from etcdtui.providers.base import (
 )
 from etcdtui.providers.released.shapes import adapt
 from etcdtui.user_files import first_line, read_user_file, user_path
-
-if TYPE_CHECKING:
-    from etcdtui.config.remote import KubeProfile, SshProfile
-    from etcdtui.model.bootstrap.plan import Bootstrap
-    from etcdtui.providers.kube.provider import KubePods
-    from etcdtui.providers.local.provider import LocalProvider
+lazy from etcdtui.config.remote import KubeProfile, SshProfile
+lazy from etcdtui.model.bootstrap.plan import Bootstrap
+lazy from etcdtui.providers.certs.client import load_tls
+lazy from etcdtui.providers.endpoints import EndpointsProvider
+lazy from etcdtui.providers.kube.bootstrap.provider import KubeBootstrapProvider
+lazy from etcdtui.providers.kube.provider import KubePods, KubeProvider
+lazy from etcdtui.providers.kube.selected_pods import SelectedPods
+lazy from etcdtui.providers.kube.statefulset.selection import AmbiguousTarget
+lazy from etcdtui.providers.kube.static_pods import StaticPods
+lazy from etcdtui.providers.local.demo import attach_demo, open_demo
+lazy from etcdtui.providers.local.provider import LocalProvider
+lazy from etcdtui.providers.ssh.bootstrap.provider import SshBootstrapProvider
+lazy from etcdtui.providers.ssh.host.detect.containers import SeveralClusters
+lazy from etcdtui.providers.ssh.provider import SshProvider
 
 AskPassword = Callable[[str], str]
 """A function that shows a prompt and returns the password that the user enters."""
@@ -92,17 +99,11 @@ def _open(
         return _endpoints(profile, environ, ask)
     if isinstance(profile, LocalProfile):
         return _attach(profile)
-    from etcdtui.config.remote import KubeProfile, SshProfile
-
     if isinstance(profile, SshProfile):
         credentials = _credentials(_etcd_client(profile), environ, ask)
         tls = _tls(profile.tls)
         if profile.bootstrap is not None:
-            from etcdtui.providers.ssh.bootstrap.provider import SshBootstrapProvider
-
             return SshBootstrapProvider(profile, tls, credentials, prompter)
-        from etcdtui.providers.ssh.provider import SshProvider
-
         return SshProvider(profile, tls, credentials, prompter)
     if isinstance(profile, KubeProfile):
         pods = _kube(profile, environ, ask)
@@ -135,8 +136,6 @@ def open_for_console(
             return _ssh_for_console(cast("SshProfile", profile), other, chooser)
         connect = partial(other.observer.connect, ALL_HOSTS_CONNECT_TIMEOUT)
         return OpenedProvider(other, None if isinstance(profile, EndpointsProfile) else connect)
-    from etcdtui.providers.local.demo import open_demo
-
     provider = open_demo(
         profile.directory, nodes=profile.nodes, name=profile.name, launch=False, binary=profile.binary
     )
@@ -170,14 +169,10 @@ def stop_local(profile: LocalProfile) -> tuple[str, ...]:
 
 
 def _attach(profile: LocalProfile) -> LocalProvider:
-    from etcdtui.providers.local.demo import attach_demo
-
     return attach_demo(profile.directory, profile.binary)
 
 
 def _endpoints(profile: EndpointsProfile, environ: Mapping[str, str], ask: AskPassword | None) -> Provider:
-    from etcdtui.providers.endpoints import EndpointsProvider
-
     return EndpointsProvider(
         profile.name,
         profile.endpoints,
@@ -218,8 +213,6 @@ def _etcd_client(profile: SshProfile) -> ClientProfile:
 
 def _kube_for_console(profile: KubeProfile, provider: KubePods, chooser: Chooser | None) -> OpenedProvider:
     """Return the provider with a `prepare` that lets the user choose if several StatefulSets match."""
-    from etcdtui.providers.kube.statefulset.selection import AmbiguousTarget
-
     other: list[Profile] = []
 
     def prepare() -> str:
@@ -250,8 +243,6 @@ def _ssh_for_console(profile: SshProfile, provider: Provider, chooser: Chooser |
     other: list[Profile] = []
 
     def prepare() -> str:
-        from etcdtui.providers.ssh.host.detect.containers import SeveralClusters
-
         try:
             return provider.observer.connect(ALL_HOSTS_CONNECT_TIMEOUT)
         except SeveralClusters as error:
@@ -281,19 +272,11 @@ def _kube(profile: KubeProfile, environ: Mapping[str, str], ask: AskPassword | N
     tls = _tls(profile.tls)
     credentials = None if profile.password_secret else _credentials(_with_user(profile), environ, ask)
     if profile.static_pods:
-        from etcdtui.providers.kube.static_pods import StaticPods
-
         return StaticPods(profile, tls=tls, credentials=credentials)
     if profile.selector:
-        from etcdtui.providers.kube.selected_pods import SelectedPods
-
         return SelectedPods(profile, tls=tls, credentials=credentials)
     if profile.bootstrap is None:
-        from etcdtui.providers.kube.provider import KubeProvider
-
         return KubeProvider(profile, tls=tls, credentials=credentials)
-    from etcdtui.providers.kube.bootstrap.provider import KubeBootstrapProvider
-
     named = replace(profile, statefulset=profile.statefulset or DEFAULT_STATEFULSET_NAME)
     return KubeBootstrapProvider(named, paths.data_dir(), tls=tls, credentials=credentials)
 
@@ -301,8 +284,6 @@ def _kube(profile: KubeProfile, environ: Mapping[str, str], ask: AskPassword | N
 def _tls(files: TlsPaths | None) -> ClientTls | None:
     if files is None:
         return None
-    from etcdtui.providers.certs.client import load_tls
-
     ca, cert, key = (str(path) if path else "" for path in (files.ca, files.cert, files.key))
     return replace(load_tls(ca, cert, key, files.server_name), verify=files.verify)
 
@@ -342,8 +323,6 @@ def _read_password(profile: str, file: Path) -> str:
 
 
 def _run_password_command(profile: str, command: Sequence[str], *, quiet: bool) -> str:
-    import subprocess  # imported lazily: most profiles have no such command
-
     source = f"profile {profile}: password_command {sanitize(command[0])}"
     try:
         # A password store prompts and reports errors on stderr, which is the terminal.

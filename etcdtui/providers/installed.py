@@ -1,7 +1,5 @@
 """Checks whether etcd is installed on this host. It runs no command, so that startup stays fast."""
 
-from __future__ import annotations
-
 import glob
 import os
 

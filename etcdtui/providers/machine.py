@@ -1,7 +1,5 @@
 """Names machines and addresses for a `Location`, so that they mean the same wherever they are read."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 from functools import cache

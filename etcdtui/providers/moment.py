@@ -5,8 +5,6 @@ it, so a step never gets a reading of its review. The checks stay sequential cod
 needs, and finds the read already running.
 """
 
-from __future__ import annotations
-
 import contextlib
 import math
 import time

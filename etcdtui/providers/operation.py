@@ -1,7 +1,5 @@
 """An operation of a provider: one value that the review shows and the executor runs."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar

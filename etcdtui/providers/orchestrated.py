@@ -1,7 +1,5 @@
 """The part that a step on a StatefulSet needs."""
 
-from __future__ import annotations
-
 from typing import Protocol
 
 from etcdtui.errors import NotOffered

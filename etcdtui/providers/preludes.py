@@ -1,7 +1,5 @@
 """Shell functions for what GNU's tools, BusyBox and SELinux do in different ways."""
 
-from __future__ import annotations
-
 from etcdtui.model.leftovers import MADE_LIST
 from etcdtui.providers.script import Script, script_file
 

@@ -1,7 +1,5 @@
 """Identifies the process that owns a plan, a lock or a helper pod, and finds out whether it still runs."""
 
-from __future__ import annotations
-
 import os
 import socket
 from collections.abc import Mapping

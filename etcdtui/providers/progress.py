@@ -1,7 +1,5 @@
 """Lets a provider report its progress to the plan step that called it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar

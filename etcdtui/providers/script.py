@@ -1,7 +1,5 @@
 """A POSIX shell script that runs on a node, with the tools that it needs."""
 
-from __future__ import annotations
-
 import importlib
 import pkgutil
 import re

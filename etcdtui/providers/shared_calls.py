@@ -1,7 +1,5 @@
 """Lets threads that need the same slow read share one call."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Callable, Hashable
 from concurrent.futures import CancelledError, Future

@@ -1,7 +1,5 @@
 """Extends the timeouts for slow hosts and API servers while a plan step is running."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar

@@ -1,7 +1,5 @@
 """The kinds of work for which a node needs tools."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 

@@ -1,7 +1,5 @@
 """The traits of nodes in the released recipes. A provider with an `Orchestration` has them all."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 

@@ -1,7 +1,5 @@
 """Runs the reviewed plans of an open cluster."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Sequence
 from dataclasses import replace

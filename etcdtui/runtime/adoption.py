@@ -4,8 +4,6 @@ State files are copied, because a timer may still use the old arguments. Snapsho
 they are, because plans and scripts have their paths. The profile finds them through ``former_names``.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterator

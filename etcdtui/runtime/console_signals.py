@@ -9,8 +9,6 @@ The process outlives its screen while a plan runs. After SIGHUP the plan runs to
 at the next step that leaves no node down, and a second SIGTERM abandons it.
 """
 
-from __future__ import annotations
-
 import _thread
 import contextlib
 import os

@@ -1,12 +1,10 @@
 """Manages many open clusters, so that a slow cluster never blocks the others."""
 
-from __future__ import annotations
-
 import shlex
 import threading
 from collections.abc import Callable, Iterable
 from dataclasses import replace
-from typing import TYPE_CHECKING, cast
+from typing import cast
 
 from etcdtui.config.load import find_file, load
 from etcdtui.config.profiles import EndpointsProfile, LocalProfile, Profile, UiSettings
@@ -28,10 +26,8 @@ from etcdtui.providers.parts.reading import Observer
 from etcdtui.runtime.session import Session
 from etcdtui.runtime.startup import prepare
 from etcdtui.tasks import Tasks, parallel
-
-if TYPE_CHECKING:
-    from etcdtui.providers.kube.statefulset.selection import Candidate
-
+lazy from etcdtui.providers.kube.statefulset.selection import Candidate
+lazy from etcdtui.runtime import adoption
 
 QUIET_INTERVAL = 10.0
 """Seconds between the health checks of a listed cluster whose answers do not change."""
@@ -199,8 +195,6 @@ class Fleet:
 
         Raises UsageError or ConfigError.
         """
-        from etcdtui.runtime import adoption  # noqa: PLC0415  # slow to import
-
         adoption.check_name(name)
         file, _ = find_file(self._config)
         config = load(file, required=False)

@@ -1,7 +1,5 @@
 """Tells a cluster from a twin with its name, if their profiles have only endpoints."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 
@@ -10,6 +8,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.model.cluster import ClusterState
+lazy from etcdtui.runtime.monitoring.metrics import MetricsReader
 
 
 def note_process(state: ClusterState, reader_of: Callable[[str], EtcdReader]) -> None:
@@ -20,8 +19,6 @@ def note_process(state: ClusterState, reader_of: Callable[[str], EtcdReader]) ->
     # Processes can be compared only for one member.
     row, _ = min(state.answering, key=lambda pair: pair[1].member_id)
     if row.endpoint not in state.measures:
-        from etcdtui.runtime.monitoring.metrics import MetricsReader  # noqa: PLC0415  # slow to import
-
         scraper = MetricsReader()
         with suppress(EtcdtuiError):
             scraper.read(row.endpoint, reader_of(row.endpoint), state.timeout)

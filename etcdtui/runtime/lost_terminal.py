@@ -1,7 +1,5 @@
 """Lets running plans outlive the terminal, and keeps their unseen results for the next launch."""
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import json
@@ -10,18 +8,15 @@ import select
 import threading
 import time
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple
+from typing import Any, ClassVar, NamedTuple
+lazy from pathlib import Path
 
 from etcdtui import paths
 from etcdtui.config.state_file import read_record
 from etcdtui.debug_log import suppress
 from etcdtui.model.redaction import without_secrets
 from etcdtui.model.text import sanitize
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from etcdtui.ops.engine.plan import Result
+lazy from etcdtui.ops.engine.plan import Result
 
 
 class MissedResult(NamedTuple):

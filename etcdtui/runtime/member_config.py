@@ -1,7 +1,5 @@
 """Reads the members' settings and certificates for the commands and the panels that list them."""
 
-from __future__ import annotations
-
 import copy
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
@@ -22,6 +20,7 @@ from etcdtui.providers.settings.facts import read_facts
 from etcdtui.providers.settings.node_config import NodeConfig, TlsFile
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import Command
+lazy from etcdtui.ops.actions.certs.issuing import Rotation
 
 READ_TIMEOUT = 20.0
 ONLY_QUOTA = "etcd's API reports only the quota; use an ssh or kube profile for the other settings"
@@ -165,9 +164,6 @@ def certificate_facts(provider: Provider, state: ClusterState) -> ClusterFacts:
 
 def rotation_note(provider: Provider) -> str:
     """Return a reminder if a CA rotation that was started on this machine is unfinished."""
-    # Imported late, because cryptography loads slowly.
-    from etcdtui.ops.actions.certs.issuing import Rotation
-
     try:
         rounds = Rotation.load(provider).rounds
     except EtcdtuiError as error:

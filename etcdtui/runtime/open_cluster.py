@@ -1,7 +1,5 @@
 """The session interface that actions, alerts, backups and the diagnosis depend on."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Protocol
 

@@ -1,7 +1,5 @@
 """A thread-safe session with one cluster: its state, events, diagnosis and actions."""
 
-from __future__ import annotations
-
 import contextlib
 import math
 import shlex
@@ -11,7 +9,8 @@ from collections import deque
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
+lazy from pathlib import Path
 
 from etcdtui import paths
 from etcdtui.config.profiles import ChangeLock, OnFinding, Profile, Snapshots, UiSettings
@@ -36,24 +35,26 @@ from etcdtui.runtime.polling.state import NEVER
 from etcdtui.runtime.polling.unfinished import OperationWatcher
 from etcdtui.runtime.worker import report_internal_error
 from etcdtui.tasks import Tasks
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from etcdtui.etcd.values import KeyValue
-    from etcdtui.model.views.charts import Values
-    from etcdtui.ops.engine.action import Action, Prompt
-    from etcdtui.ops.engine.answers import Answer
-    from etcdtui.ops.engine.consent import Consent
-    from etcdtui.ops.engine.plan import Plan, Result
-    from etcdtui.ops.engine.records.audit import AuditLog
-    from etcdtui.ops.engine.records.store import PlanStore
-    from etcdtui.ops.engine.resume import InterruptedPlan
-    from etcdtui.ops.engine.runner import Progress
-    from etcdtui.ops.shortcuts import Shortcut
-    from etcdtui.runtime.actions import ActionService
-    from etcdtui.runtime.monitoring.history import History
-    from etcdtui.runtime.polling.planned_work import PlannedWork
+lazy from etcdtui.etcd.values import KeyValue
+lazy from etcdtui.model.views.charts import Values
+lazy from etcdtui.ops.engine.action import Action, Prompt
+lazy from etcdtui.ops.engine.answers import Answer
+lazy from etcdtui.ops.engine.consent import Consent
+lazy from etcdtui.ops.engine.plan import Plan, Result
+lazy from etcdtui.ops.engine.records.audit import AuditLog
+lazy from etcdtui.ops.engine.records.last_seen import remember
+lazy from etcdtui.ops.engine.records.store import PlanStore
+lazy from etcdtui.ops.engine.resume import InterruptedPlan
+lazy from etcdtui.ops.engine.runner import Progress
+lazy from etcdtui.ops.shortcuts import SHORTCUTS, Shortcut, is_available
+lazy from etcdtui.runtime.actions import ActionService
+lazy from etcdtui.runtime.diagnosis.held_before import unreadable
+lazy from etcdtui.runtime.keys.browser import KeyReader
+lazy from etcdtui.runtime.monitoring.alerts import Alerts
+lazy from etcdtui.runtime.monitoring.backups import Backups, last_state
+lazy from etcdtui.runtime.monitoring.history import MAX_QUEUED_WRITES, History, history_file
+lazy from etcdtui.runtime.monitoring.prometheus import Prometheus
+lazy from etcdtui.runtime.polling.planned_work import PlannedWork
 
 MAX_EVENTS = 2000
 """The number of events that the timeline retains."""
@@ -190,8 +191,6 @@ class Session:
             self._is_started = True
             self._started_at = time.monotonic()
             if self.snapshots.every and self._poller.settings.backups is None:
-                from etcdtui.runtime.monitoring.backups import last_state
-
                 name = record_name(self.profile, self._latest)
                 self._poller.configure(backups=last_state(name, self.snapshots.every))
 
@@ -234,8 +233,6 @@ class Session:
     @property
     def audit(self) -> AuditLog:
         if self._audit is None:
-            from etcdtui.ops.engine.records.audit import AuditLog
-
             self._audit = AuditLog(paths.audit_file())
         return self._audit
 
@@ -327,8 +324,6 @@ class Session:
     def watch_plans(self) -> PlannedWork:
         """Mark the outages that plans cause from now on. `fresh`, which checks use, is not affected."""
         if self._planned is None:
-            from etcdtui.runtime.polling.planned_work import PlannedWork
-
             self._planned = PlannedWork(self._plans_dir)
         return self._planned
 
@@ -345,7 +340,6 @@ class Session:
 
         Returns the reason if the file cannot be opened. The call can be repeated then.
         """
-        from etcdtui.runtime.monitoring.history import MAX_QUEUED_WRITES, History, history_file
 
         def trouble(text: str) -> None:
             self.note(Severity.WARNING, f"no history is kept: {text}", "provider")
@@ -407,12 +401,8 @@ class Session:
         self.diagnosis.watch_facts()
 
         if self.snapshots.every:
-            from etcdtui.runtime.monitoring.backups import Backups
-
             self._own(Backups(self, self.snapshots, on_saved).join)
         if self.on_finding.has_targets:
-            from etcdtui.runtime.monitoring.alerts import Alerts
-
             self._own(Alerts(self, self.on_finding).close)
 
     def _know_loss(self, loss: DataLoss | None) -> None:
@@ -450,8 +440,6 @@ class Session:
         Raises ProviderError if the Prometheus query fails.
         """
         if self.prometheus:
-            from etcdtui.runtime.monitoring.prometheus import Prometheus
-
             settings = self.provider.observer.profile_keys()
             namespace = str(settings.get("namespace", ""))
             return Prometheus(self.prometheus, namespace).charts(self.state(), row, until, seconds, count)
@@ -579,13 +567,9 @@ class Session:
     def _remember(state: ClusterState) -> None:
         """Store the latest state of the members' data, which is checked before they are started again."""
         if state.cluster_id is not None:
-            from etcdtui.ops.engine.records.last_seen import remember
-
             remember(state)
 
     def _report_unreadable(self, state: ClusterState) -> None:
-        from etcdtui.runtime.diagnosis.held_before import unreadable
-
         for problem in unreadable(state):
             self.note(Severity.WARNING, problem)
 
@@ -637,8 +621,6 @@ class Session:
         return self._poller.api(url)
 
     def scan(self, start: bytes, end: bytes, revision: int) -> Iterator[KeyValue]:
-        from etcdtui.runtime.keys.browser import KeyReader
-
         reader = KeyReader(self)
         reader.revision = revision
         return reader.scan(start, end)
@@ -659,9 +641,6 @@ class Session:
     @property
     def changes(self) -> ActionService:
         if self._changes is None:
-            # Imported lazily, so that startup does not load the code that only changes need.
-            from etcdtui.runtime.actions import ActionService
-
             service = ActionService(self, self._change_lock, self._store)
             with self._lock:
                 self._changes = self._changes or service
@@ -672,8 +651,6 @@ class Session:
 
     def shortcuts(self) -> tuple[Shortcut, ...]:
         """Return the `actions` that have a key. This imports no planner."""
-        from etcdtui.ops.shortcuts import SHORTCUTS, is_available
-
         return tuple(entry for entry in SHORTCUTS if is_available(entry, self.provider, self.read_only))
 
     def prepare(
@@ -719,8 +696,6 @@ class Session:
         cancel: threading.Event | None = None,
     ) -> Result:
         """Run a reviewed plan. `override` and `accept_data_loss` are short for a `consent` with them."""
-        from etcdtui.ops.engine.consent import Consent
-
         consent = consent or Consent(override, accept_data_loss)
         self._running_plan = plan.id
         try:

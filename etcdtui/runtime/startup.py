@@ -1,11 +1,13 @@
 """Prepares a cluster for the console by connecting to it or, for a local cluster, starting its nodes."""
 
-from __future__ import annotations
-
 from etcdtui import paths
 from etcdtui.model.cluster import ClusterState
 from etcdtui.providers.base import Provider
 from etcdtui.providers.factory import OpenedProvider
+lazy from etcdtui.ops.arguments.base import Trait
+lazy from etcdtui.ops.engine.records.store import PlanStore
+lazy from etcdtui.ops.engine.resume import interrupted_plans
+lazy from etcdtui.runtime.polling.unfinished import was_seen_repaired
 
 
 def prepare(opened: OpenedProvider) -> str:
@@ -23,11 +25,6 @@ def prepare(opened: OpenedProvider) -> str:
 
 def _half_replaced(provider: Provider) -> str:
     """Return the title of the cluster's interrupted restore or recovery, or an empty string."""
-    from etcdtui.ops.arguments.base import Trait
-    from etcdtui.ops.engine.records.store import PlanStore
-    from etcdtui.ops.engine.resume import interrupted_plans
-    from etcdtui.runtime.polling.unfinished import was_seen_repaired
-
     state = ClusterState(
         provider.name, location=provider.observer.location(), former_names=provider.former_names
     )

@@ -1,7 +1,5 @@
 """Background work that runs on demand and never overlaps with itself."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable
 

@@ -1,13 +1,11 @@
 """The console's Textual application. Displays a session and its events, and switches between clusters."""
 
-from __future__ import annotations
-
 import shlex
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cache, partial
 from pathlib import Path
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from textual.binding import Binding, BindingType
 from textual.screen import Screen
@@ -35,13 +33,15 @@ from etcdtui.ui.screens.main import MainScreen
 from etcdtui.ui.threads import StateReady, post, report_crashes, run
 from etcdtui.ui.vacancy import VacancyWatch
 from etcdtui.ui.widgets.column_store import remembered
-
-if TYPE_CHECKING:
-    from etcdtui.ops.engine.action import Action
-    from etcdtui.ops.engine.resume import InterruptedPlan
-    from etcdtui.runtime.demo.drills import Attempt, Drill
-    from etcdtui.runtime.fleet import Fleet
-    from etcdtui.ui.screens.charts import ChartStrip
+lazy from etcdtui.model.findings import findings
+lazy from etcdtui.ops.engine.action import Action
+lazy from etcdtui.ops.engine.resume import InterruptedPlan
+lazy from etcdtui.ops.registry import ACTIONS
+lazy from etcdtui.runtime.demo.drills import Attempt, Drill
+lazy from etcdtui.runtime.fleet import Fleet
+lazy from etcdtui.ui.rendering.finding_lines import finding_lines, first_lines
+lazy from etcdtui.ui.screens.charts import ChartStrip
+lazy from etcdtui.ui.screens.keys import KeysScreen
 
 INTERRUPTED_INTERVAL = 5.0
 """Interval in seconds between checks for interrupted plans."""
@@ -143,8 +143,6 @@ class EtcdtuiApp(AppActions):
         """Bind the keys of all actions. For an unavailable action, `action_perform` shows the reason."""
         actions: Sequence[Shortcut | Action] = SHORTCUTS
         if self.settings.keymap:
-            from etcdtui.ops.registry import ACTIONS
-
             actions = ACTIONS
         for action in actions:
             if key := self._key_of(action):
@@ -342,8 +340,6 @@ class EtcdtuiApp(AppActions):
         if history is None or not self.main.room_for_charts:
             return
         if self._strip is None:
-            from etcdtui.ui.screens.charts import ChartStrip
-
             self._strip = ChartStrip(self, self.session, history)
         self._strip.update(self.past.at)
 
@@ -351,9 +347,6 @@ class EtcdtuiApp(AppActions):
         """Draw the findings for the displayed state if the terminal is large enough."""
         main = self.main
         if main.room_for_findings and any(row.reading.read_at for row in main.state.rows):
-            from etcdtui.model.findings import findings
-            from etcdtui.ui.rendering.finding_lines import finding_lines, first_lines
-
             # For a demo cluster, known issues of the etcd version appear only in the health check.
             polled = findings(main.state)
             visible = [f for f in polled if not self._demo or f.check != "known issues"]
@@ -465,8 +458,6 @@ class BrowserApp(EtcdtuiApp):
     """Messages about the parts of a damaged file that were skipped."""
 
     def _begin(self) -> None:
-        from etcdtui.ui.screens.keys import KeysScreen
-
         super()._begin()
         self.push_screen(KeysScreen(self.session, is_file=True), lambda _: self.exit(0))
         if self.warnings:

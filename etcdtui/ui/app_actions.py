@@ -1,13 +1,11 @@
 """Handlers for the console's key bindings."""
 
-from __future__ import annotations
-
 import shlex
 import time
 from collections.abc import Callable, Sequence
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, ClassVar
+from typing import Any, ClassVar
 
 from textual.app import App
 from textual.events import Event as InputEvent
@@ -32,21 +30,38 @@ from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.textual_patches.terminal import Terminal
 from etcdtui.ui.threads import post, run
 from etcdtui.ui.widgets.column_store import remember
-
-if TYPE_CHECKING:
-    from etcdtui.config.remote import KubeProfile, SshProfile
-    from etcdtui.model.health import Finding, Remedy
-    from etcdtui.model.views.fleet import ClusterSummary
-    from etcdtui.ops.engine.action import Action
-    from etcdtui.ops.engine.plan import Plan, Result
-    from etcdtui.ops.shortcuts import Shortcut
-    from etcdtui.providers.setup.vacancy import Vacancy
-    from etcdtui.runtime.fleet import Fleet
-    from etcdtui.suggestions import Command as Suggestion
-    from etcdtui.ui.screens.commands import Command
-    from etcdtui.ui.suggested import Offers
-    from etcdtui.ui.vacancy import VacancyWatch
-
+lazy from etcdtui.config.remote import KubeProfile, SshProfile
+lazy from etcdtui.model.findings import findings
+lazy from etcdtui.model.health import Finding, Instruction, Remedy
+lazy from etcdtui.model.views.diagnosis import overview_of
+lazy from etcdtui.model.views.fleet import ClusterSummary
+lazy from etcdtui.ops.command_lines import remedy_line
+lazy from etcdtui.ops.engine.action import Action
+lazy from etcdtui.ops.engine.plan import Plan, Result
+lazy from etcdtui.ops.registry import ACTIONS
+lazy from etcdtui.ops.shortcuts import SHORTCUTS, Shortcut
+lazy from etcdtui.providers.setup.vacancy import Vacancy
+lazy from etcdtui.runtime.fleet import Fleet
+lazy from etcdtui.suggestions import Command as Suggestion
+lazy from etcdtui.ui.custom_commands import start_own_command
+lazy from etcdtui.ui.screens.adopt import AdoptPanel
+lazy from etcdtui.ui.screens.charts import ChartsScreen
+lazy from etcdtui.ui.screens.columns import ColumnsScreen
+lazy from etcdtui.ui.screens.commands import Command, CommandScreen, commands, search
+lazy from etcdtui.ui.screens.details import DetailsScreen
+lazy from etcdtui.ui.screens.health import HealthScreen
+lazy from etcdtui.ui.screens.help import HelpScreen, help_lines
+lazy from etcdtui.ui.screens.keys import KeysScreen
+lazy from etcdtui.ui.screens.lists.clusters import ClustersScreen
+lazy from etcdtui.ui.screens.lists.registry import LISTS
+lazy from etcdtui.ui.screens.lists.undelete import UndeleteScreen
+lazy from etcdtui.ui.screens.log import LogScreen
+lazy from etcdtui.ui.screens.quit import LeavePanel, keepers
+lazy from etcdtui.ui.screens.text import ListSheet
+lazy from etcdtui.ui.screens.values import ValuesScreen
+lazy from etcdtui.ui.suggested import Offers, undelete_options
+lazy from etcdtui.ui.vacancy import VacancyWatch
+lazy from etcdtui.ui.widgets.logfeed import LogFeed, MergedFeed
 
 REFRESH_INTERVALS = (0.2, 0.5, 1.0, 2.0, 5.0, 10.0, 30.0, 60.0)
 """The refresh intervals, in seconds, that `+` and `-` step through."""
@@ -146,8 +161,6 @@ class AppActions(Console):
 
     def leave(self) -> None:
         """Quit, asking first if quitting would stop any clusters."""
-        from etcdtui.ui.screens.quit import LeavePanel, keepers
-
         providers = keepers(self.opened)
 
         def decided(answer: str | None) -> None:
@@ -174,8 +187,6 @@ class AppActions(Console):
 
     @property
     def _offers(self) -> Offers:
-        from etcdtui.ui.suggested import Offers
-
         return Offers(self.actions, self.bound, self.keys)
 
     def wording(self, command: Suggestion, as_step: bool) -> str:
@@ -276,8 +287,6 @@ class AppActions(Console):
         self, action_id: str, row: EndpointRow | None, offered: Sequence[Remedy]
     ) -> dict[str, str]:
         """Return the options with which a finding offers this action for this row; empty if none does."""
-        from etcdtui.model.findings import findings
-
         offered = offered or [remedy for f in findings(self.main.state) for remedy in f.remedies]
         targets = ("", row.key if row else "")
         return next((dict(r.options) for r in offered if r.action == action_id and r.row in targets), {})
@@ -297,8 +306,6 @@ class AppActions(Console):
         return act
 
     def action_health(self, *, compare_data: bool = False) -> None:
-        from etcdtui.ui.screens.health import HealthScreen
-
         screen = HealthScreen(self.main.state, is_live=self.past.at is None, compare_data=compare_data)
         self.push_screen(screen, self._review_fix)
 
@@ -308,8 +315,6 @@ class AppActions(Console):
 
     def find_action(self, action_id: str) -> Shortcut | Action | None:
         """Return an available action. Only an action without a key needs the planners to be imported."""
-        from etcdtui.ops.shortcuts import SHORTCUTS
-
         has_key = any(shortcut.id == action_id for shortcut in SHORTCUTS)
         actions = self.shortcuts if has_key else self.actions
         return next((action for action in actions if action.id == action_id), None)
@@ -327,8 +332,6 @@ class AppActions(Console):
         return f"{label} ({key})" if key else label
 
     def fix_command(self, finding: Finding) -> str:
-        from etcdtui.ops.command_lines import remedy_line
-
         return remedy_line(finding, self.main.state, shlex.split(self.session.target))
 
     def action_open(self) -> None:
@@ -339,8 +342,6 @@ class AppActions(Console):
             self.action_details()
 
     def action_details(self) -> None:
-        from etcdtui.ui.screens.details import DetailsScreen
-
         if (row := self.main.selected) is not None:
             self.push_screen(DetailsScreen(self.main.state, row))
 
@@ -352,16 +353,11 @@ class AppActions(Console):
         elif row is None or row.node is None:
             self.say(f"No log: no node is known for this row{self._reach_hint()}", "warning")
         else:
-            from etcdtui.ui.screens.log import LogScreen
-            from etcdtui.ui.widgets.logfeed import LogFeed
-
             self.push_screen(
                 LogScreen(row.node.name, LogFeed(self.session.tasks, source, row.node.name), row.key)
             )
 
     def action_help(self) -> None:
-        from etcdtui.ui.screens.help import HelpScreen, help_lines
-
         user_commands = self.settings.commands
         read_only = self.session.read_only
         self.push_screen(
@@ -370,8 +366,6 @@ class AppActions(Console):
 
     def commands(self) -> list[Command]:
         """Return all entries of the command palette."""
-        from etcdtui.ui.screens.commands import Command, commands
-
         entries = list(commands(self.actions, self.bound, self.keys, self.run_action))
         entries += [
             Command(f"Theme: {name}", partial(setattr, self, "theme", name), synonyms="colors colours skin")
@@ -400,10 +394,6 @@ class AppActions(Console):
 
     def _suggested_entries(self) -> list[Command]:
         """Return palette entries for the commands of the last result, and for the findings' fixes."""
-        from etcdtui.model.health import Instruction
-        from etcdtui.model.views.diagnosis import overview_of
-        from etcdtui.ui.screens.commands import Command
-
         purposes = {note.command: note.text for note in self.flow.suggested if note.command}
         for finding in self._shown_findings():
             if not (finding.remedy or finding.follows):
@@ -422,14 +412,9 @@ class AppActions(Console):
         return entries
 
     def _shown_findings(self) -> tuple[Finding, ...]:
-        from etcdtui.model.findings import findings
-        from etcdtui.ui.screens.health import HealthScreen
-
         return self.screen.findings if isinstance(self.screen, HealthScreen) else findings(self.main.state)
 
     def _entry(self, command: Suggestion, label: str = "", purpose: str = "") -> Command:
-        from etcdtui.ui.screens.commands import Command
-
         offer = self._offers.of(command)
         words, action = (offer.words, offer.action) if offer else ((), None)
         text = purpose or (action.help if action else "")
@@ -437,9 +422,6 @@ class AppActions(Console):
 
     def _other_entries(self, text: str) -> list[Command]:
         """Return palette entries for an input that names no entry."""
-        from etcdtui.ops.registry import ACTIONS
-        from etcdtui.ui.screens.commands import commands, search
-
         if (command := self._offers.typed(text)) is not None:
             return [self._entry(command)]
         missing = {action.id: action for action in ACTIONS if not self.offers(action.id)}
@@ -451,11 +433,6 @@ class AppActions(Console):
         """Open the palette from a list or a report. These screens hide the application's bindings."""
         if event.key not in self.keys["palette"].split(",") or event.key in self.screen.active_bindings:
             return
-        from etcdtui.ui.screens.health import HealthScreen
-        from etcdtui.ui.screens.help import HelpScreen
-        from etcdtui.ui.screens.text import ListSheet
-        from etcdtui.ui.screens.values import ValuesScreen
-
         # Other screens, such as an editor, may have input that closing them would lose.
         views = (ListSheet, HealthScreen, HelpScreen, ValuesScreen, AboutMember)
         closable = all(isinstance(screen, views) for screen in self.screen_stack[1:])
@@ -465,7 +442,6 @@ class AppActions(Console):
 
     def action_run_command(self) -> None:
         """Open the command palette, which runs an action or opens a view or cluster by name."""
-        from etcdtui.ui.screens.commands import CommandScreen
 
         async def run_it(command: Command | None) -> None:
             if command is None:
@@ -488,9 +464,6 @@ class AppActions(Console):
 
     def action_all_logs(self) -> None:
         """Show the logs of all nodes, merged by time."""
-        from etcdtui.ui.screens.log import LogScreen
-        from etcdtui.ui.widgets.logfeed import LogFeed, MergedFeed
-
         source = self.session.logs
         state = self.session.state()
         nodes = {row.name: row.node.name for row in state.rows if row.node is not None}
@@ -503,8 +476,6 @@ class AppActions(Console):
         self.push_screen(LogScreen("all members", MergedFeed(feeds, names)))
 
     def action_metrics(self) -> None:
-        from etcdtui.ui.screens.charts import ChartsScreen
-
         row = self.main.selected
         if row is None or not (self.session.history or self.session.prometheus):
             self.say(
@@ -514,19 +485,12 @@ class AppActions(Console):
             self.push_screen(ChartsScreen(self.session, self.main.state.rows, row, self.past.at))
 
     def action_keys(self) -> None:
-        from etcdtui.ui.screens.keys import KeysScreen
-
         self.push_screen(KeysScreen(self.session))
 
     def action_list(self, name: str) -> None:
-        from etcdtui.ui.screens.lists.registry import LISTS
-
         self.push_screen(LISTS[name](self.session))
 
     def action_undelete(self, arguments: Sequence[str] = ()) -> None:
-        from etcdtui.ui.screens.lists.undelete import UndeleteScreen
-        from etcdtui.ui.suggested import undelete_options
-
         if (options := undelete_options(arguments)) is not None:
             self.push_screen(UndeleteScreen.with_options(self.session, options))
 
@@ -548,8 +512,6 @@ class AppActions(Console):
 
     def action_clusters(self, name: str = "") -> None:
         """Open the cluster list, and then the cluster `name` if given."""
-        from etcdtui.ui.screens.lists.clusters import ClustersScreen
-
         if self.fleet is None:
             self.say("There are no other clusters: add profiles to the configuration", "warning")
             return
@@ -571,8 +533,6 @@ class AppActions(Console):
 
     def action_adopt(self, name: str = "") -> None:
         """Ask for a name, save the cluster as a profile, and switch to that profile."""
-        from etcdtui.ui.screens.adopt import AdoptPanel
-
         if self.fleet is None or not self.session.state().is_ad_hoc:
             self.say(f"This cluster already has the profile {self.session.profile}")
         elif self.busy:
@@ -587,8 +547,6 @@ class AppActions(Console):
 
     def _notify_trouble(self, summary: ClusterSummary) -> None:
         """Notify the user of a problem in another cluster, unless the cluster list is open."""
-        from etcdtui.ui.screens.lists.clusters import ClustersScreen
-
         if summary.name != self.session.profile and not isinstance(self.screen, ClustersScreen):
             problem = summary.finding or summary.condition.value
             name = self.fleet().short_name(summary.name) if self.fleet else summary.name
@@ -631,8 +589,6 @@ class AppActions(Console):
             self.say(f"Theme: {self.theme}")
 
     def action_columns(self) -> None:
-        from etcdtui.ui.screens.columns import ColumnsScreen
-
         main = self.main
         screen = ColumnsScreen(
             status_columns(main.state), main.columns, main.choice or ColumnChoice(), self._choose_columns
@@ -655,15 +611,11 @@ class AppActions(Console):
 
     def action_own(self, number: int) -> None:
         """Run one of the user's custom commands in the terminal."""
-        from etcdtui.ui.custom_commands import start_own_command
-
         if self.child is None or self.child.is_finished:
             self.child = start_own_command(self, self.settings.commands[number])
 
     def action_copy_value(self) -> None:
         """Open a list of values to copy, from the selected member or the timeline."""
-        from etcdtui.ui.screens.values import ValuesScreen
-
         if self.main.pane == "timeline":
             self.push_screen(ValuesScreen("Timeline", self.main.timeline.texts()))
         else:
@@ -679,8 +631,6 @@ class AppActions(Console):
 
 
 def _title(action_id: str) -> str:
-    from etcdtui.ops.registry import ACTIONS
-
     return next(action.title for action in ACTIONS if action.id == action_id)
 
 

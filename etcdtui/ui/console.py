@@ -1,9 +1,7 @@
 """The interface of the console application that its screens use."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
 from textual.events import Event as InputEvent
 from textual.events import Key
@@ -17,12 +15,10 @@ from etcdtui.ui.input import InputApp
 from etcdtui.ui.rendering.spans import Line, Span, folded
 from etcdtui.ui.screens.main import MainScreen
 from etcdtui.ui.screens.panel import Panel
-
-if TYPE_CHECKING:
-    from etcdtui.model.health import Finding, Remedy
-    from etcdtui.ops.engine.action import Action
-    from etcdtui.ops.engine.plan import Plan, Result
-    from etcdtui.suggestions import Command
+lazy from etcdtui.model.health import Finding, Remedy
+lazy from etcdtui.ops.engine.action import Action
+lazy from etcdtui.ops.engine.plan import Plan, Result
+lazy from etcdtui.suggestions import Command
 
 MAX_TOAST_LINES = 5
 """A longer text needs a panel. console.tcss leaves room for these lines and a title."""

@@ -1,7 +1,5 @@
 """Runs user-defined commands in the terminal, without a shell."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import re
@@ -11,10 +9,11 @@ import signal
 import sys
 import termios
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import urlsplit
 
 from textual.worker import Worker
+lazy from textual.app import App
 
 from etcdtui.config.profiles import OwnCommand
 from etcdtui.debug_log import suppress
@@ -23,11 +22,7 @@ from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize
 from etcdtui.polling import wait_until
-
-if TYPE_CHECKING:
-    from textual.app import App
-
-    from etcdtui.ui.console import Console
+lazy from etcdtui.ui.console import Console
 
 _SAFE = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.:@-]*")
 """Allowed placeholder values. Excludes options, paths and characters that a remote shell would interpret."""

@@ -1,7 +1,5 @@
 """Lets the operator edit a text in `$VISUAL` or `$EDITOR`."""
 
-from __future__ import annotations
-
 import os
 import shlex
 import shutil

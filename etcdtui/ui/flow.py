@@ -19,17 +19,33 @@ from etcdtui.ui.rendering.spans import Span
 from etcdtui.ui.threads import post, run
 from etcdtui.ui.widgets.listing import text_of
 from etcdtui.ui.widgets.waits import Wait
+lazy from etcdtui.model.health import Remedy
+lazy from etcdtui.model.notes import Note, Topic, task
+lazy from etcdtui.ops.engine.action import Prompt
+lazy from etcdtui.ops.engine.answers import Answer
+lazy from etcdtui.ops.engine.drafts import DRAFT_LISTENER
+lazy from etcdtui.ops.engine.plan import Outcome, Plan, Result
+lazy from etcdtui.ops.engine.resume import InterruptedPlan
+lazy from etcdtui.ops.engine.runner import Progress
+lazy from etcdtui.ops.registry import follow_up
+lazy from etcdtui.ops.shared.cleanup.survey import describe_remaining
+lazy from etcdtui.providers.progress import LISTENER
+lazy from etcdtui.ui.rendering.result_lines import result_lines
+lazy from etcdtui.ui.screens.action import (
+    Approval,
+    Decision,
+    DismissPanel,
+    Form,
+    InterruptedScreen,
+    ProgressPanel,
+    QuitPanel,
+    Review,
+)
+lazy from etcdtui.ui.screens.panel import Panel
+lazy from etcdtui.ui.widgets.preview import Preview
 
 if TYPE_CHECKING:
-    from etcdtui.model.health import Remedy
-    from etcdtui.model.notes import Note
-    from etcdtui.ops.engine.action import Action, Prompt
-    from etcdtui.ops.engine.answers import Answer
-    from etcdtui.ops.engine.plan import Plan, Result
-    from etcdtui.ops.engine.resume import InterruptedPlan
-    from etcdtui.ops.engine.runner import Progress
-    from etcdtui.ui.screens.action import Approval, ProgressPanel, Review
-    from etcdtui.ui.widgets.preview import Preview
+    from etcdtui.ops.engine.action import Action
 
 
 @dataclass
@@ -131,8 +147,6 @@ class ActionFlow:
         """Show the form of an action, then plan with the values entered."""
 
         def show(prompts: Sequence[Prompt]) -> None:
-            from etcdtui.ui.screens.action import Form
-
             self._has_early_yes = False
             self._app.push_screen(Form(action.title, prompts, problem), answered)
 
@@ -182,8 +196,6 @@ class ActionFlow:
                     self._preview.show_progress(text)
 
         def reporting_work() -> T:
-            from etcdtui.providers.progress import LISTENER
-
             # The task has its own context.
             LISTENER.set(lambda text, _fraction: post(self._app, partial(show_progress, text)))
             return work()
@@ -238,9 +250,6 @@ class ActionFlow:
         Args:
             options: returns to the form; None if there is none.
         """
-        from etcdtui.ops.engine.drafts import DRAFT_LISTENER
-        from etcdtui.ui.widgets.preview import Preview
-
         self._preview = preview = Preview(title, self._app.member_names)
 
         def work() -> tuple[Plan, tuple[Answer, ...]]:
@@ -268,7 +277,6 @@ class ActionFlow:
             self.busy = False
             self._app.say("No interrupted operations")
             return
-        from etcdtui.ui.screens.action import Decision, DismissPanel, InterruptedScreen
 
         def decided(decision: Decision | None) -> None:
             if decision is None:
@@ -288,8 +296,6 @@ class ActionFlow:
             self.busy = False
 
         def forget(plan: InterruptedPlan) -> list[str]:
-            from etcdtui.ops.shared.cleanup.survey import describe_remaining
-
             self._session.dismiss(plan)
             return describe_remaining(self._session.provider, plan)
 
@@ -314,12 +320,8 @@ class ActionFlow:
         self.busy = False
         self._has_early_yes = False
         if error.command is not None:
-            from etcdtui.model.notes import task
-
             self.suggested = (task(error.hint, error.command),)
         if error.steps:
-            from etcdtui.ui.screens.panel import Panel
-
             lines = [(Span(line),) for line in (sanitize(str(error)), *error.steps)]
             self._app.push_screen(Panel[None]("Manual procedure", "Y: copy · Esc: close", lines))
         elif isinstance(error, AlreadyDone):
@@ -330,8 +332,6 @@ class ActionFlow:
     def _show_review(
         self, plan: Plan, verdicts: tuple[Answer, ...], options: Callable[[], None] | None
     ) -> None:
-        from etcdtui.ui.screens.action import Review
-
         self._review = Review(
             plan,
             verdicts,
@@ -354,9 +354,6 @@ class ActionFlow:
         if answer.options and options is not None:
             options()
             return
-        from etcdtui.ops.engine.plan import Outcome, Result
-        from etcdtui.ui.screens.action import ProgressPanel
-
         if self.attempt is None:
             action = next((action for action in self._session.actions() if action.id == plan.action), None)
             self.attempt = Attempt(action, "") if action else None
@@ -377,9 +374,6 @@ class ActionFlow:
         run(self._app, self._session.tasks, work, lambda result: self._finished(panel, result), failed, "run")
 
     def _finished(self, panel: ProgressPanel, result: Result) -> None:
-        from etcdtui.model.notes import Topic
-        from etcdtui.ui.rendering.result_lines import result_lines
-
         self.busy = False
         self.running = None
         self.suggested = (*result.summary.warnings, *result.summary.tasks)
@@ -410,8 +404,6 @@ class ActionFlow:
         self._app.plan_ended()
 
     def _offer_after(self, result: Result | None) -> Remedy | None:
-        from etcdtui.ops.registry import follow_up
-
         return follow_up(result.plan) if result is not None and str(result.outcome) == "done" else None
 
     def _follow_up(self, result: Result | None, answer: bool | Command | None) -> None:
@@ -441,7 +433,6 @@ class ActionFlow:
         if self.running is None:
             self._app.leave()
             return
-        from etcdtui.ui.screens.action import QuitPanel
 
         def decided(when: str | None) -> None:
             if when == "now" or (when is not None and self.running is None):

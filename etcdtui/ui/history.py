@@ -1,10 +1,7 @@
 """Shows past cluster states from the recorded history on the main screen."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
-from typing import TYPE_CHECKING
 
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.events import Event, Severity
@@ -12,9 +9,7 @@ from etcdtui.model.text import duration
 from etcdtui.runtime.session import Session
 from etcdtui.ui.console import Console
 from etcdtui.ui.threads import run
-
-if TYPE_CHECKING:
-    from etcdtui.runtime.monitoring.history import History
+lazy from etcdtui.runtime.monitoring.history import History
 
 _Choose = Callable[["History", float], float | None]
 _Moment = tuple[float, ClusterState, tuple[Event, ...]]

@@ -1,7 +1,5 @@
 """Base app of the console and the wizard. It handles input in order, and only once a panel is visible."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import signal

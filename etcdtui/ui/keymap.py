@@ -1,7 +1,5 @@
 """The console's key bindings. Does not import Textual, so that validating the configuration is fast."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

@@ -3,16 +3,15 @@
 A provider gets its prompter before Textual is imported, so the screens are imported on first use.
 """
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-if TYPE_CHECKING:
-    from textual.app import App
+lazy from textual.app import App
 
-    from etcdtui.ui.screens.panel import Panel
+lazy from etcdtui.ui.screens.panel import Panel
+lazy from etcdtui.ui.screens.prompts import ChoicePanel, HostKeyPanel, SecretPanel
+lazy from etcdtui.ui.threads import post
 
 
 class ConsolePrompter:
@@ -37,37 +36,25 @@ class ConsolePrompter:
             self._answered.set()
 
     def ask_secret(self, prompt: str) -> str | None:
-        from etcdtui.ui.screens.prompts import SecretPanel
-
         return self._ask(lambda: SecretPanel(prompt))
 
     def confirm_host_key(self, host: str, fingerprint: str) -> bool:
-        from etcdtui.ui.screens.prompts import HostKeyPanel
-
         return bool(self._ask(lambda: HostKeyPanel(host, fingerprint)))
 
     def choose(self, title: str, choices: Sequence[tuple[str, str]]) -> int | None:
-        from etcdtui.ui.screens.prompts import ChoicePanel
-
         return self._ask(lambda: ChoicePanel(title, choices))
 
     def confirm_login(self, source: str, hint: str) -> bool:
-        from etcdtui.ui.screens.prompts import ChoicePanel
-
         choices = (("Log in as root", source), ("No login", "most requests will be denied"))
         return self._ask(lambda: ChoicePanel("etcd requires a login", choices, f"Next time, {hint}")) == 0
 
     def leave(self) -> None:
-        from etcdtui.ui.threads import post
-
         app = self._app
         if app is not None:
             post(app, lambda: app.exit(0))
 
     def _ask[T](self, make: Callable[[], Panel[T]]) -> T | None:
         """Open a panel in the console and wait for its result."""
-        from etcdtui.ui.threads import post
-
         with self._lock:
             self._attached.wait()
             app = self._app

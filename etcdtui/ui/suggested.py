@@ -1,7 +1,5 @@
 """Translates the commands and options that messages suggest into the console's keys, fields and actions."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace

@@ -1,21 +1,17 @@
 """Finds, validates and converts theme files. Invalid files are skipped and reported."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterator, Mapping
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 import yaml
+lazy from textual.theme import BUILTIN_THEMES, Theme
 
 from etcdtui import paths
 from etcdtui.errors import ConfigError
 from etcdtui.user_files import decode_text, read_user_file
-
-if TYPE_CHECKING:
-    from textual.theme import Theme
 
 DEFAULT = "dark"
 """The theme that is used if none is configured."""
@@ -46,8 +42,6 @@ class ThemeSpec(NamedTuple):
     variables: Mapping[str, str]
 
     def to_textual(self) -> Theme:
-        from textual.theme import BUILTIN_THEMES, Theme
-
         variables = {key: NO_STYLE if value == "none" else value for key, value in self.variables.items()}
         if self.ansi:
             # Textual's style sheets need variables that only its own ansi themes have.

@@ -1,7 +1,5 @@
 """Messages and callbacks from other threads to the console."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 from collections.abc import Callable

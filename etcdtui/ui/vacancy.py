@@ -1,7 +1,5 @@
 """Shows that a place has no etcd yet, instead of an outage or an endless connect."""
 
-from __future__ import annotations
-
 import math
 import time
 from collections.abc import Callable

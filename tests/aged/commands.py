@@ -1,7 +1,5 @@
 """Runs commands on the local cluster, and compares what its members then serve."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from tests.support.aged_state import agreed_state

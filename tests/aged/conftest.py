@@ -1,7 +1,5 @@
 """The aged clusters that these tests share."""
 
-from __future__ import annotations
-
 import functools
 
 import pytest

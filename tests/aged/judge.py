@@ -1,7 +1,5 @@
 """Compares a salvaged snapshot with the aged cluster, and with the damaged database alone."""
 
-from __future__ import annotations
-
 import contextlib
 import random
 import shutil

@@ -1,7 +1,5 @@
 """Runs purge, undelete and diff on aged clusters."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Checks that the judge of salvage results detects losses, and accepts progress."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from types import SimpleNamespace
 

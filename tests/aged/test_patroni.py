@@ -1,7 +1,5 @@
 """Diagnoses and recovers a cluster under a real Patroni. PostgreSQL is the judge."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

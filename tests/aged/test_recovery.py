@@ -1,7 +1,5 @@
 """Runs snapshot save, restore and recover-quorum on aged clusters."""
 
-from __future__ import annotations
-
 import random
 import shutil
 

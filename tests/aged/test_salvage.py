@@ -1,7 +1,5 @@
 """Runs salvage on aged clusters, offline and as a plan."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.aged.commands import CONFIRMED, assert_serves, succeed

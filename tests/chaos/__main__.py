@@ -1,7 +1,5 @@
 """``python -m tests.chaos``: run every operation with seeded faults at every point, and print a summary."""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import json

@@ -1,7 +1,5 @@
 """Chaos trials in the hosts lab, with systemd units and static pods behind a jump host."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import shutil

@@ -1,7 +1,5 @@
 """Chaos trials on a StatefulSet in the Kubernetes lab: etcd is killed or frozen, and pods are deleted."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import signal

@@ -1,7 +1,5 @@
 """The keys of the purge and undelete trials. No API server runs, so no controller reacts to them."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from contextlib import closing

@@ -1,7 +1,5 @@
 """The operations under test: the command line, preparation and expected result of each."""
 
-from __future__ import annotations
-
 import contextlib
 import mmap
 from collections.abc import Callable

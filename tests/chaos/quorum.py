@@ -1,7 +1,5 @@
 """Detects that too few voters run. Unlike a gap between writes, a slow election cannot look like that."""
 
-from __future__ import annotations
-
 import contextlib
 import threading
 from collections.abc import Iterator

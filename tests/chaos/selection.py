@@ -1,7 +1,5 @@
 """Selects trials from the arguments, and runs them sequentially or in parallel."""
 
-from __future__ import annotations
-
 import argparse
 import ctypes
 import subprocess

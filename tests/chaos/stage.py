@@ -1,7 +1,5 @@
 """The real cluster of one trial: its nodes, its consoles, and its true state as etcdctl reports it."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -1,7 +1,5 @@
 """A seeded subset of the trials that ``make chaos`` runs."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from random import Random
 

@@ -1,7 +1,5 @@
 """The varied writer notices each kind of lost write, and accepts etcd's normal behavior."""
 
-from __future__ import annotations
-
 import contextlib
 
 import pytest

@@ -1,7 +1,5 @@
 """One trial: run an operation, inject a fault, resume or undo the plan, and check the result."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import signal

@@ -1,7 +1,5 @@
 """Runs etcdtui with isolated directories, either as a subprocess or in the test process."""
 
-from __future__ import annotations
-
 import contextlib
 import io
 import json

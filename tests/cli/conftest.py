@@ -1,7 +1,5 @@
 """Fixtures that run the etcdtui command, with or without a demo cluster of real etcd processes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

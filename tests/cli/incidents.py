@@ -4,8 +4,6 @@ To add an incident, add a row to the table and a test that stages it and calls `
 row's first cell as a string literal. `test_incidents.py` fails if a row has no such call.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -1,7 +1,5 @@
 """Starts commands as processes, and waits for their end."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Tests the helper that runs commands in the test process."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 

@@ -1,7 +1,5 @@
 """Signals, deadlines and closed streams on a real cluster. Started work is either finished or reported."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

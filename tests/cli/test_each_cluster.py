@@ -1,7 +1,5 @@
 """health, diagnose, wait, record and snapshot save on several clusters at once."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -1,7 +1,5 @@
 """etcdtui does not trust data that others can write: a configuration, a cluster directory or a lock key."""
 
-from __future__ import annotations
-
 import json
 import os
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The CLI entry point: crashes, broken pipes, interrupts, argument parsing and untrusted text in output."""
 
-from __future__ import annotations
-
 import os
 import pty
 import signal

@@ -1,7 +1,5 @@
 """Commands on several clusters: one line per cluster, selection by group or pattern, and exit codes."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

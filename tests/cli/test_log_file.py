@@ -1,7 +1,5 @@
 """The flag --log-file and its environment variable."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Logins and plans with planted secrets leave none of them in the debug log."""
 
-from __future__ import annotations
-
 import base64
 import json
 import os

@@ -1,7 +1,5 @@
 """Commands resolve an action's options before planning."""
 
-from __future__ import annotations
-
 import time
 from argparse import Namespace
 from dataclasses import replace

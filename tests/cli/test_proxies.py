@@ -1,7 +1,5 @@
 """Commands on a cluster behind a load balancer or gRPC proxy: unreachable members are not down."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests the errors for an argument that is interpreted as a profile name."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.cli.command import Cli

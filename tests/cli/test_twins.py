@@ -1,7 +1,5 @@
 """Two real clusters with equal IDs, one state directory and one backup location."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import shutil

@@ -1,7 +1,5 @@
 """Configuration files, and the errors that they cause."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from etcdtui.config.load import load

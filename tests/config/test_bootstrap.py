@@ -1,7 +1,5 @@
 """A profile's ``bootstrap`` section: parsing, error messages, and its reference in the docs."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Values entered in the wizard survive being saved as a profile and loaded again."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The ETCDCTL_* variables have the same meaning as in etcdctl."""
 
-from __future__ import annotations
-
 import pytest
 
 from etcdtui.config.etcdctl_environment import EtcdctlEnvironment, etcdctl_environment, go_duration

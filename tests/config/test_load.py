@@ -1,7 +1,5 @@
 """Tests that every configuration error is one line with the file, line, key and expected value."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

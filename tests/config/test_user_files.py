@@ -1,7 +1,5 @@
 """Reading user files in various encodings, and special files such as pipes and devices."""
 
-from __future__ import annotations
-
 import os
 import threading
 import time

@@ -1,7 +1,5 @@
 """Adding a profile to a user's configuration file changes nothing else in the file."""
 
-from __future__ import annotations
-
 import stat
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Clusters of real etcd processes, shared by the tests of one module."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 
 import pytest

@@ -1,7 +1,5 @@
 """Responses and WAL files that are encoded by hand."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from concurrent import futures
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """The permissions that etcdtui shows are those that a real etcd enforces."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """Tests authentication on real members: tokens, their expiry, and permissions."""
 
-from __future__ import annotations
-
 import contextlib
 import re
 import shutil

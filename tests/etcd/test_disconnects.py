@@ -1,7 +1,5 @@
 """Tests how fast members that die, freeze or come back are detected, and the resulting errors."""
 
-from __future__ import annotations
-
 import contextlib
 import signal
 import socket

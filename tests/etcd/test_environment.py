@@ -1,7 +1,5 @@
 """Tests the side effects of importing the gRPC package, each in a separate process."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

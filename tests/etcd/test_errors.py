@@ -1,7 +1,5 @@
 """Tests error translation without a server, using messages observed from etcd and gRPC."""
 
-from __future__ import annotations
-
 import pytest
 
 from etcdtui.errors import (

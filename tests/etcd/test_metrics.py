@@ -1,7 +1,5 @@
 """Tests that the time and memory spent on a hostile member's `/metrics` are bounded."""
 
-from __future__ import annotations
-
 import contextlib
 import socket
 import threading

@@ -1,7 +1,5 @@
 """Tests parsing etcd 3.6's fields and unknown fields from a fake gRPC server, not from a real etcd 3.6."""
 
-from __future__ import annotations
-
 import pytest
 
 from etcdtui.errors import Refused

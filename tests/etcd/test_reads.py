@@ -1,7 +1,5 @@
 """Read-only requests against real members, compared with the real etcdctl."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import signal

@@ -1,7 +1,5 @@
 """A snapshot transfer from a real member while its connection is shut down or cut."""
 
-from __future__ import annotations
-
 import hashlib
 import signal
 import threading

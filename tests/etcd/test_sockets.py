@@ -1,7 +1,5 @@
 """Socket directories of running consoles are kept, even in another PID namespace. Stale ones are deleted."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import socket

@@ -2,8 +2,6 @@
 for each failure.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import datetime
 import os

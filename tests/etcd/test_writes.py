@@ -1,7 +1,5 @@
 """Requests that change a cluster, against real members."""
 
-from __future__ import annotations
-
 import json
 import time
 import urllib.request

@@ -1,7 +1,5 @@
 """Finds the command lines in the documents, in the help and in the tests that run them."""
 
-from __future__ import annotations
-
 import ast
 import re
 import shlex

@@ -1,7 +1,5 @@
 """python -m tests.failed_reads [hosts | pods] [--story NAME] [--situation PATTERN] [--read PATTERN]"""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import os

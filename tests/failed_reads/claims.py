@@ -1,7 +1,5 @@
 """The claims that need all the facts."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from etcdtui.model.findings.safe_advice import RISKY_FIXES

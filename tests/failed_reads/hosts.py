@@ -4,8 +4,6 @@ Each host has an address on the loopback device, an sshd and its own processes. 
 and have no systemd.
 """
 
-from __future__ import annotations
-
 import json
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Runs a situation once with all reads, repeats it for each read and fault, and compares the outcomes."""
 
-from __future__ import annotations
-
 import contextlib
 import multiprocessing
 import re

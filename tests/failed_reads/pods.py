@@ -1,7 +1,5 @@
 """StatefulSets in the Kubernetes lab, and their situations."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 from collections.abc import Iterator

@@ -4,8 +4,6 @@ The errors are injected, so this does not prove which errors a failed disk or ne
 patches are never removed: use them only in a process of its own.
 """
 
-from __future__ import annotations
-
 import errno
 import os
 import re

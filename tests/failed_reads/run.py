@@ -1,7 +1,5 @@
 """One session that runs the reviews of a situation, with at most one disturbed read."""
 
-from __future__ import annotations
-
 import os
 import shlex
 import threading

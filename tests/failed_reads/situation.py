@@ -1,7 +1,5 @@
 """A staged cluster, and the reviews to run on it."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """The judge's comparison, on written outcomes. It does not prove that the injection reaches every read."""
 
-from __future__ import annotations
-
 import ast
 import inspect
 

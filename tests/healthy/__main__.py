@@ -1,7 +1,5 @@
 """``python -m tests.healthy``: diagnose healthy clusters under load, and fail on any finding."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 import tempfile

@@ -1,7 +1,5 @@
 """``python -m tests.histories``: judge the comparison of copies on seeded pairs of histories."""
 
-from __future__ import annotations
-
 import argparse
 import functools
 import multiprocessing

@@ -1,7 +1,5 @@
 """The activity on one side. The functions return notes for the pair's description."""
 
-from __future__ import annotations
-
 from tests.support.requests import Put
 
 

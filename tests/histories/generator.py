@@ -3,8 +3,6 @@
 Both sides may have the same URLs, so they run one after the other.
 """
 
-from __future__ import annotations
-
 from random import Random
 
 from tests.histories import activity, members

@@ -1,7 +1,5 @@
 """Checks a comparison against the ledger."""
 
-from __future__ import annotations
-
 from etcdtui.model.copies import Comparison, OwnWrites, Proof, Side
 from tests.histories.ledger import Truth
 

@@ -1,7 +1,5 @@
 """The acknowledged requests of one lineage, and its difference from another lineage. No etcd file is read."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 from tests.support.requests import Change, Delete, KeyModel, Put, Txn

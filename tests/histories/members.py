@@ -1,7 +1,5 @@
 """Starts, stops and copies the etcd processes of a pair."""
 
-from __future__ import annotations
-
 import contextlib
 import dataclasses
 import signal

@@ -1,7 +1,5 @@
 """A stopped copy of the data and a serving cluster, with the truth about their differences."""
 
-from __future__ import annotations
-
 import contextlib
 import shutil
 import signal

@@ -1,7 +1,5 @@
 """Formats the results of a run."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 
 from etcdtui.model.copies import CopyOutcome

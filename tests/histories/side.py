@@ -1,7 +1,5 @@
 """One side of a pair: its members, and the ledger of everything that they have acknowledged."""
 
-from __future__ import annotations
-
 import contextlib
 import threading
 import time

@@ -1,7 +1,5 @@
 """Runs etcdtui's comparison on a pair, without a provider."""
 
-from __future__ import annotations
-
 import contextlib
 
 from etcdtui.etcd.access import Target

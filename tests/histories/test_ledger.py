@@ -1,7 +1,5 @@
 """The ledger's answers and the judge, on scripted histories."""
 
-from __future__ import annotations
-
 import pytest
 
 from etcdtui.model.copies import Comparison, OwnWrites, Proof

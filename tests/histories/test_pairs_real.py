@@ -1,7 +1,5 @@
 """A few of the pairs of ``make histories``."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.histories.report import describe

@@ -1,7 +1,5 @@
 """Generates one pair, and judges the comparisons of `subject.py` on it."""
 
-from __future__ import annotations
-
 import importlib
 import os
 import tempfile

@@ -4,8 +4,6 @@ Each function takes the serving original and leaves it serving. It returns the s
 for the description.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Callable
 from typing import NamedTuple

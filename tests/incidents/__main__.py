@@ -1,7 +1,5 @@
 """Record the diagnoses of any command, and keep some of them as tests."""
 
-from __future__ import annotations
-
 import argparse
 import os
 import sys

@@ -4,8 +4,6 @@ A field at its default is left out, and an unknown field is ignored. So a record
 defaults, removed fields, and a class that moves to another module.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import importlib
 import pkgutil

@@ -1,7 +1,5 @@
 """Takes the facts out of a recording one at a time, as if their reads had been impossible."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import fields, replace
 

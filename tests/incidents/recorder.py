@@ -1,7 +1,5 @@
 """Saves the facts of each diagnosis of this process. It changes no result."""
 
-from __future__ import annotations
-
 import os
 import re
 import time

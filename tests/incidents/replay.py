@@ -4,8 +4,6 @@ The checks of the polled state and of the logs, the causes, their order and the 
 The findings of the provider and of the other `SOURCES` are recorded as they were.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, fields, replace
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Renders recordings as `diagnose` prints them in a terminal of 80x24."""
 
-from __future__ import annotations
-
 from etcdtui.cli.output.diagnosis import Diagnosis, summarize
 from etcdtui.cli.output.diagnosis_page import diagnosis_page
 from etcdtui.model.clues.ranking import clues_of

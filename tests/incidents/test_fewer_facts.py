@@ -4,8 +4,6 @@ The sources report the checks that they have skipped, and they are not replayed.
 can judge the claim that a cluster is healthy.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from tests.failed_reads.claims import HEALTHY, claims_of, consequences_of

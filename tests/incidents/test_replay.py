@@ -1,7 +1,5 @@
 """Every recorded incident gives its first finding and its fix."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace

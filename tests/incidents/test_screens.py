@@ -1,7 +1,5 @@
 """At 80x24, every recorded incident shows its impact, first cause and next step without scrolling."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

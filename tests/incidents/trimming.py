@@ -1,7 +1,5 @@
 """Makes a recording small, and fit to publish."""
 
-from __future__ import annotations
-
 import os
 import re
 import socket

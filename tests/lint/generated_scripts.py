@@ -1,7 +1,5 @@
 """An example of each script that a function puts together, by the qualified name of that function."""
 
-from __future__ import annotations
-
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.statefulset.bitnami.join_command import _joining
 from etcdtui.providers.offline import archive

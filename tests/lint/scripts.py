@@ -3,8 +3,6 @@
 Usage: python -m tests.lint.scripts [PART OF A SCRIPT'S QUALIFIED NAME...]
 """
 
-from __future__ import annotations
-
 import ast
 import os
 import re

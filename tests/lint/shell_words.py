@@ -1,7 +1,5 @@
 """Finds the programs that a POSIX shell script runs. It knows only as much syntax as our scripts use."""
 
-from __future__ import annotations
-
 import re
 import shlex
 

@@ -5,8 +5,6 @@ them. It does not follow a text into another function. A line that matches the o
 which one of these fields carries, says so with a comment such as ``# text of etcd``.
 """
 
-from __future__ import annotations
-
 import ast
 import re
 import sys

@@ -1,7 +1,5 @@
 """Helpers that build cluster snapshots for tests of the model layer."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any

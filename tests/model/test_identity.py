@@ -1,7 +1,5 @@
 """Which records belong to a cluster, and which state files it gets."""
 
-from __future__ import annotations
-
 import json
 import sqlite3
 from contextlib import closing

@@ -1,7 +1,5 @@
 """The key space as a prefix tree, and usage and write counts per prefix."""
 
-from __future__ import annotations
-
 import pytest
 
 from etcdtui.model.views.key_tree import (

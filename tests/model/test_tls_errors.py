@@ -1,7 +1,5 @@
 """The table of TLS errors has a row for each error of Go, etcd, OpenSSL and gRPC's BoringSSL."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import ssl

@@ -1,7 +1,5 @@
 """Tests that hostile JSON, YAML and gzip data always raise ValueError."""
 
-from __future__ import annotations
-
 import gzip
 
 import pytest

@@ -4,8 +4,6 @@ This is a custom runner because three of four mutmut mutations only change messa
 pytest for each one. Here the tests are collected once, and each mutation runs in a fork of that process.
 """
 
-from __future__ import annotations
-
 import argparse
 import ast
 import gc
@@ -263,14 +261,15 @@ def _end_if_hanging(cpu_seconds: float) -> None:
 def _install(fault: Fault, functions: dict[tuple[str, str], FunctionType], module: str) -> None:
     """Apply a mutation to the loaded functions, or to every module that has imported the constant."""
     tree = ast.fix_missing_locations(ast.Module([fault.top], []))
-    code = compile(tree, fault.file, "exec", flags=ANNOTATIONS, dont_inherit=True)
+    there = vars(sys.modules[module])
+    flags = ANNOTATIONS if "annotations" in there else 0
+    code = compile(tree, fault.file, "exec", flags=flags, dont_inherit=True)
     if fault.function:
         for inner in _codes(code):
             function = functions.get((fault.file, inner.co_qualname))
             if function is not None and function.__code__.co_freevars == inner.co_freevars:
                 function.__code__ = inner
         return
-    there = vars(sys.modules[module])
     changed = dict(there)
     exec(code, changed)
     for name in [name for name in there if changed[name] is not there[name]]:

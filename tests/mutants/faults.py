@@ -1,7 +1,5 @@
 """Generates single mutations of a module: a removed check, an off-by-one bound, a negated condition."""
 
-from __future__ import annotations
-
 import ast
 import copy
 from collections.abc import Iterator

@@ -3,8 +3,6 @@
 The process kills itself with SIGKILL in the middle of the step with that verb.
 """
 
-from __future__ import annotations
-
 import os
 import signal
 import sys

@@ -1,7 +1,5 @@
 """Orders the tests so that the CPUs stay busy until the end of a run."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -5,8 +5,6 @@ be unreachable, report an old leader, or have no node. Steps are applied as thei
 succeeding whenever possible and skipping verifications, so any safety shown here comes from the guards alone.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from functools import cache
 from random import Random

@@ -1,7 +1,5 @@
 """Random states in which remedies are planned."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from etcdtui.model.cluster import Alarm, RevisionGap

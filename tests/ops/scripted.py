@@ -4,8 +4,6 @@ The members' responses come from the model in `tests.ops.random_worlds`. These t
 reacts to responses, but prove nothing about etcd itself.
 """
 
-from __future__ import annotations
-
 import heapq
 import itertools
 import threading

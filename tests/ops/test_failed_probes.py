@@ -1,7 +1,5 @@
 """Reviews after a failed probe. The failures are injected, so this proves nothing about their causes."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from unittest.mock import Mock, call
 

@@ -1,7 +1,5 @@
 """The timeouts and disk space guards of plans grow with the database."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

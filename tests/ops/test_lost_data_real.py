@@ -1,7 +1,5 @@
 """A voter that has lost its data is never started under its old ID. Uses a real etcd and counts the keys."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import re

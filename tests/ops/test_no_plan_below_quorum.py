@@ -1,7 +1,5 @@
 """Property test over 100,000 random clusters: no step of any plan breaks the quorum."""
 
-from __future__ import annotations
-
 import contextlib
 from collections import Counter
 from random import Random

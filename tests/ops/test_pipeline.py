@@ -1,7 +1,5 @@
 """The safety passes on modeled clusters. They prove nothing about etcd or real nodes."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from types import SimpleNamespace

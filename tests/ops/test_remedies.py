@@ -1,7 +1,5 @@
 """Every remedy that is offered can be planned, and its command line parses, in clusters drawn from a seed."""
 
-from __future__ import annotations
-
 import shlex
 from collections import Counter
 from random import Random

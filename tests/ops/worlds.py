@@ -2,8 +2,6 @@
 can only plan.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from functools import partial
 from types import SimpleNamespace

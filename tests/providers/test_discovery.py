@@ -1,7 +1,5 @@
 """Discovery of clusters without a profile, on this machine and through a kubeconfig."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Iterable
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The endpoints provider against a real etcd, both without TLS and with TLS and a user."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Rendered config files, flags, certificates and manifests. Host files are tested with a real etcd."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 from collections.abc import Iterator

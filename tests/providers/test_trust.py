@@ -1,7 +1,5 @@
 """Tests that HTTPS trusts the same CAs as kubectl and curl, on any Python version."""
 
-from __future__ import annotations
-
 import hashlib
 import io
 import json

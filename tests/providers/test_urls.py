@@ -1,7 +1,5 @@
 """Tests parsing endpoints in the forms that users write them."""
 
-from __future__ import annotations
-
 import pytest
 
 from etcdtui.errors import UsageError

@@ -3,8 +3,6 @@
 It runs the release itself and records its parser, its output on a demo cluster, and the files that it writes.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os
@@ -82,7 +80,8 @@ found = {}
 for each in pkgutil.walk_packages(etcdtui.__path__, "etcdtui."):
     if not each.name.endswith("__main__"):
         for name, value in vars(importlib.import_module(each.name)).items():
-            if name in ("State", "RunState", "Severity", "Outcome") and issubclass(value, str):
+            is_loaded = isinstance(value, type)  # not a lazy import
+            if name in ("State", "RunState", "Severity", "Outcome") and is_loaded and issubclass(value, str):
                 found[name] = sorted(value)
 print(json.dumps(found))
 """

@@ -4,8 +4,6 @@ The hosts are addresses on the loopback device of a new network namespace, so di
 machine. Addresses and ports are fixed, which makes the cluster and member IDs the same in every run.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

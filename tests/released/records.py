@@ -1,7 +1,5 @@
 """The records of the released versions."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Runs the checkout of a release."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -20,6 +20,7 @@ import re
 import sys
 import types
 import typing
+from annotationlib import Format, get_annotations
 from collections import abc
 from contextlib import suppress
 from functools import cache
@@ -84,7 +85,9 @@ class Names(dict):
     """The global names of a module, including lazy imports and imports for annotations."""
 
     def __init__(self, module):
-        super().__init__(vars(builtins) | vars(importlib.import_module(module)))
+        own = vars(importlib.import_module(module))
+        loaded = {name: value for name, value in own.items() if not isinstance(value, types.LazyImportType)}
+        super().__init__(vars(builtins) | loaded)
 
     def __missing__(self, name):
         for node in nodes(self["__name__"]):
@@ -117,7 +120,7 @@ def fields_of(kind):
     hints = {
         k: (v, base.__module__)
         for base in kind.__mro__[::-1]
-        for k, v in inspect.get_annotations(base).items()
+        for k, v in get_annotations(base, format=Format.STRING).items()
     }
     kinds = [annotation(*hints[name]) for name in names]
     if hasattr(kind, "__struct_config__") and kind.__struct_config__.omit_defaults:
@@ -345,7 +348,7 @@ class Scope:
             return [function]
         if not hasattr(function, "__code__") or (module := function.__module__) not in sources():
             return [Any]
-        hint = function.__annotations__.get("return", "object")
+        hint = get_annotations(function, format=Format.STRING).get("return", "object")
         if not UNTYPED.search(str(hint)):
             return alternatives(annotation(hint, module))
         named = (n for n in nodes(module) if isinstance(n, ast.FunctionDef | ast.Lambda))

@@ -1,7 +1,5 @@
 """Makes a release write the data that only special operations store. Needs the Kubernetes lab."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Tests that small records are read without a format number, and ignored or refused with a newer one."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Compares today's JSON values and plans on SSH hosts with the recordings of all releases."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """The recipes of bc07e004 name their detectors by strings in the table of rules."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from pathlib import Path

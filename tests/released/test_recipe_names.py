@@ -1,7 +1,5 @@
 """The Python names that the recipes of released versions use stay importable from the same module."""
 
-from __future__ import annotations
-
 from contextlib import closing
 from importlib import import_module
 from types import SimpleNamespace

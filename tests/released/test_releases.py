@@ -1,7 +1,5 @@
 """Tests that past releases' interfaces keep working. `python -m tests.released CHECKOUT` records them."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import sqlite3

@@ -1,7 +1,5 @@
 """Tests that renamed commands and flags still work under their old names, and print the new name."""
 
-from __future__ import annotations
-
 import pytest
 
 from etcdtui.cli.parsing.parser import build_parser

@@ -1,7 +1,5 @@
 """``python -m tests.routine``: play a seeded month of routine work under `record` and a writer."""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import shutil

@@ -1,7 +1,5 @@
 """The expectations of a month. Each raises AssertionError or TimeoutError."""
 
-from __future__ import annotations
-
 import contextlib
 import sqlite3
 import subprocess

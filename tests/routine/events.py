@@ -1,7 +1,5 @@
 """The events of a month. Each starts and ends with three healthy voters."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Callable, Iterator
 from pathlib import Path

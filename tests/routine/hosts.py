@@ -1,7 +1,5 @@
 """A month on systemd hosts, behind a tunnel to their jump host."""
 
-from __future__ import annotations
-
 import contextlib
 import uuid
 from collections.abc import Iterator

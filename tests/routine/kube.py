@@ -1,7 +1,5 @@
 """A month on the self-managed StatefulSet, behind a tunnel to the API server."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import re

@@ -1,7 +1,5 @@
 """Outages during which `record` or Alertmanager has a problem of its own. Each pages and resolves once."""
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import shutil

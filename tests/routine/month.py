@@ -1,7 +1,5 @@
 """The people and processes around the cluster: an operator, a colleague, `record` and a writer."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import time

@@ -1,7 +1,5 @@
 """A running `etcdtui record`, seen from outside: its alerts, its metrics and its output."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Plays one event a day, with a snapshot each night, and collects everything that goes wrong."""
 
-from __future__ import annotations
-
 import contextlib
 import subprocess
 import time

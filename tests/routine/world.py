@@ -1,7 +1,5 @@
 """The cluster of a month. It is observed with etcdctl and direct connections, never through a provider."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 from abc import ABC, abstractmethod

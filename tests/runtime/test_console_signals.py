@@ -1,7 +1,5 @@
 """Tests that a signal terminates a process whose main thread hangs."""
 
-from __future__ import annotations
-
 import signal
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Tests replacing certificates and passwords while a real cluster is being polled."""
 
-from __future__ import annotations
-
 import contextlib
 import time
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """Repeatedly breaks the connections to a real cluster and checks the lock order during reconnects."""
 
-from __future__ import annotations
-
 import contextlib
 import re
 import time

@@ -1,7 +1,5 @@
 """Compares our predictions of rejected membership changes with the responses of a real etcd."""
 
-from __future__ import annotations
-
 import subprocess
 import time
 from collections.abc import Callable

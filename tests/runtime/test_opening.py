@@ -1,7 +1,5 @@
 """The status and alerts of a cluster while its hosts are still being probed, as on a busy jump host."""
 
-from __future__ import annotations
-
 import contextlib
 import time
 from collections.abc import Iterator

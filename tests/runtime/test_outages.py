@@ -1,7 +1,5 @@
 """The status of real clusters in trouble: telling dead members, live members and elections apart."""
 
-from __future__ import annotations
-
 import contextlib
 import signal
 import subprocess

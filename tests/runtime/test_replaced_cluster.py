@@ -1,7 +1,5 @@
 """Detects that a real cluster was replaced by another one at the same addresses."""
 
-from __future__ import annotations
-
 import shutil
 import time
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The session on the local provider with real processes: timeline, actions and read-only mode."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import subprocess

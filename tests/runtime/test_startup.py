@@ -1,7 +1,5 @@
 """Opening a local cluster starts its nodes, unless a restore was interrupted."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

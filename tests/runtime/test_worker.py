@@ -1,7 +1,5 @@
 """Workers that are woken from many threads at once."""
 
-from __future__ import annotations
-
 import queue
 import sys
 import threading

@@ -1,7 +1,5 @@
 """Helpers that wait for snapshots from a poller or session without sleeping."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable

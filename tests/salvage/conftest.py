@@ -1,7 +1,5 @@
 """Data directories that all salvage tests share. A test damages only a copy."""
 
-from __future__ import annotations
-
 import functools
 
 import pytest

@@ -1,7 +1,5 @@
 """Seeded damage to a copy of a data directory."""
 
-from __future__ import annotations
-
 import os
 import struct
 

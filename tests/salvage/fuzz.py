@@ -3,8 +3,6 @@
 ``python -m tests.salvage.fuzz --minutes 10`` fails on an unexpected exception, a hang or 2 GB of memory.
 """
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import faulthandler

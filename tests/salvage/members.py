@@ -1,7 +1,5 @@
 """A member's files with a known history."""
 
-from __future__ import annotations
-
 import contextlib
 import random
 

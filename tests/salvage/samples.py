@@ -1,7 +1,5 @@
 """Data directories of real etcd members, each with a log of the writes that etcd acknowledged."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import random

@@ -1,7 +1,5 @@
 """Damage that leaves a valid tree is reported, in a compacted store whose WAL does not reach back."""
 
-from __future__ import annotations
-
 import random
 import signal
 import struct

@@ -1,7 +1,5 @@
 """Salvages real members whose history misleads a replay, with and without an etcd binary."""
 
-from __future__ import annotations
-
 import contextlib
 import gzip
 import os

@@ -1,7 +1,5 @@
 """Salvages damaged copies of real data directories. Real etcdutl and etcd judge the snapshots."""
 
-from __future__ import annotations
-
 import fcntl
 import hashlib
 import json

@@ -1,7 +1,5 @@
 """Oversized files and archives are read or refused in bounded memory and time."""
 
-from __future__ import annotations
-
 import bz2
 import gzip
 import io

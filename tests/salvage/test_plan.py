@@ -1,7 +1,5 @@
 """Salvages local clusters of real etcd through the plan engine."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

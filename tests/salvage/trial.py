@@ -5,8 +5,6 @@
 ``--case NUMBER`` repeats one case on the same stores, and leaves its files in DIR.
 """
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import faulthandler

@@ -1,7 +1,5 @@
 """``python -m tests.soak`` injects seeded faults for minutes or hours and prints the measurements."""
 
-from __future__ import annotations
-
 import argparse
 import os
 import sys

@@ -1,7 +1,5 @@
 """A short soak test that injects each fast fault of `make soak` once."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from random import Random
 

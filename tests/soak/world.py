@@ -1,7 +1,5 @@
 """The soak test environment: a three-member TLS cluster behind TCP proxies, and the faults to inject."""
 
-from __future__ import annotations
-
 import contextlib
 import re
 import shutil

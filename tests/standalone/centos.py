@@ -3,8 +3,6 @@
 The functions that take `Hosts` run in their own namespaces, through `tests.released.hosts.isolated`.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import shlex

@@ -3,8 +3,6 @@
 STANDALONE_FILE=PATH tests a file that is already built.
 """
 
-from __future__ import annotations
-
 import os
 import platform
 import shutil

@@ -1,7 +1,5 @@
 """Tests the check that keeps the single file running on CentOS 7, on libraries made by the real linker."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 import sys

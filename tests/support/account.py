@@ -4,8 +4,6 @@ ssh reads the home directory from the passwd entry, so a wrapper script passes t
 to the real ssh. Tests that use it therefore do not verify where ssh looks for its configuration.
 """
 
-from __future__ import annotations
-
 import os
 import pwd
 import shutil

@@ -4,8 +4,6 @@
 The seed fixes the steps and the requests. IDs, election winners and page layouts differ between runs.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import random

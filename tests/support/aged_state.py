@@ -1,7 +1,5 @@
 """Reads the state of a cluster through etcd's JSON gateway, so that no code of etcdtui judges itself."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import urllib.error

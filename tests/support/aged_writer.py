@@ -1,7 +1,5 @@
 """The client traffic of an aged cluster."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 

@@ -1,7 +1,5 @@
 """A test CA that issues certificates with chosen defects."""
 
-from __future__ import annotations
-
 import datetime
 import ipaddress
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A real cluster that is reachable only through `etcd gateway` (a load balancer) or `etcd grpc-proxy`."""
 
-from __future__ import annotations
-
 import contextlib
 import socket
 import subprocess

@@ -1,7 +1,5 @@
 """Varied writes under a prefix that has no other client, and the check that etcd still has them."""
 
-from __future__ import annotations
-
 import contextlib
 import time
 

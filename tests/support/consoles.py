@@ -1,7 +1,5 @@
 """Helpers to run sessions on a local cluster, each with its own change lock, plan store and audit log."""
 
-from __future__ import annotations
-
 import contextlib
 import threading
 from collections.abc import Iterator, Mapping

@@ -4,8 +4,6 @@ Clusters from `make_cluster` and `open_demo` flush late. Every etcd whose comman
 temporary directory is paused. The labs are not disturbed.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import threading

@@ -1,7 +1,5 @@
 """Real etcd clusters for tests. The processes listen on free loopback ports and are stopped by PID."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

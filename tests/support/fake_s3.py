@@ -4,8 +4,6 @@ It lets a test inject the answers that differ between servers: no permission to 
 It listens on loopback only.
 """
 
-from __future__ import annotations
-
 import re
 import threading
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """A TCP proxy in front of a real server that can stall, break or refuse connections."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import selectors

@@ -1,7 +1,5 @@
 """An on-disk history with synchronous writes, so that tests need not wait for its writer thread."""
 
-from __future__ import annotations
-
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.events import Event
 from etcdtui.runtime.monitoring.history import History

@@ -1,7 +1,5 @@
 """A small HTTPS server on loopback."""
 
-from __future__ import annotations
-
 import contextlib
 import ssl
 import threading

@@ -1,7 +1,5 @@
 """Keeps test processes apart, within one run and between runs: each has its own ports and processes."""
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import os

@@ -1,7 +1,5 @@
 """Helpers to write many keys to an etcd quickly, in large transactions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from itertools import islice
 

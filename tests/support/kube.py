@@ -3,8 +3,6 @@
 The helpers use kubectl or the lab's own client, so that expected values do not come from the code under test.
 """
 
-from __future__ import annotations
-
 import contextlib
 import fcntl
 import json

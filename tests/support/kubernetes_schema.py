@@ -4,8 +4,6 @@
 kubernetes/apimachinery, kubernetes/apiextensions-apiserver and kubernetes/kube-aggregator.
 """
 
-from __future__ import annotations
-
 import re
 import sys
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Network partitions for tests: proxies that can block the peer link between any two members."""
 
-from __future__ import annotations
-
 import contextlib
 import select
 import socket

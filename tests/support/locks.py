@@ -1,7 +1,5 @@
 """Records which locks are acquired while other locks are held, in running code."""
 
-from __future__ import annotations
-
 import contextlib
 import linecache
 import re

@@ -5,8 +5,6 @@ Without it, some tests use tests/support/fake_s3.py and the others are skipped. 
     micromamba create -p ~/.cache/etcdtui/object-storage -c conda-forge minio-server
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import socket

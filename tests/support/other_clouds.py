@@ -8,8 +8,6 @@ The tests run only if these servers are already installed. To install Azurite, w
     npm install --ignore-scripts --prefix ~/.cache/etcdtui/azurite azurite
 """
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import hmac

@@ -1,7 +1,5 @@
 """A throwaway CA with server and client certificates for tests."""
 
-from __future__ import annotations
-
 import datetime
 import ipaddress
 from pathlib import Path

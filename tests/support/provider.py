@@ -1,7 +1,5 @@
 """Providers for the real processes of `EtcdCluster`, and a Context that polls them without a session."""
 
-from __future__ import annotations
-
 import contextlib
 import signal
 import subprocess

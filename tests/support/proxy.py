@@ -1,7 +1,5 @@
 """A password-protected HTTP CONNECT or SOCKS 5 proxy on loopback."""
 
-from __future__ import annotations
-
 import base64
 import contextlib
 import select

@@ -1,7 +1,5 @@
 """The pytest plugin of ``make test-quick``. It fails each test that starts a process or uses the network."""
 
-from __future__ import annotations
-
 import sys
 
 import pytest

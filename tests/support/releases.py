@@ -6,8 +6,6 @@ unavailable version is reported but is not an error: the tests run on the instal
 they skipped.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Write requests as plain data, and a model of their effect on the keys."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import NamedTuple
 

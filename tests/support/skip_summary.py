@@ -1,7 +1,5 @@
 """A pytest plugin that prints one summary line with the skipped tests and the tools they need."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 

@@ -4,8 +4,6 @@ At each start, etcd preallocates 128 MB for its WAL. Zeroing that memory takes t
 start. Without fallocate, the WAL is a sparse file.
 """
 
-from __future__ import annotations
-
 import ctypes
 import errno
 import platform

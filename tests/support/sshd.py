@@ -1,7 +1,5 @@
 """Real unprivileged sshds on loopback, for SSH tests that need no other host."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import pwd

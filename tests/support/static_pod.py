@@ -1,7 +1,5 @@
 """A kubeadm-style etcd static pod for the Kubernetes lab."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

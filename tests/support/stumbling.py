@@ -1,7 +1,5 @@
 """Runs a plan that is interrupted twice in each step: just before the step acts, and just after."""
 
-from __future__ import annotations
-
 from collections import Counter
 from unittest import mock
 

@@ -1,7 +1,5 @@
 """Scales the tests' timeouts with the machine's load."""
 
-from __future__ import annotations
-
 import os
 import threading
 from pathlib import Path

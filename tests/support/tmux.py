@@ -1,7 +1,5 @@
 """Runs a console in tmux, to inspect its screen and resource use and to simulate terminal events."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import pty

@@ -1,7 +1,5 @@
 """Finds the real binaries that tests run. A missing binary skips the test locally and fails it in CI."""
 
-from __future__ import annotations
-
 import functools
 import os
 import re

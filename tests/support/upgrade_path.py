@@ -1,7 +1,5 @@
 """Helpers to upgrade and downgrade a cluster through etcd's minor versions, on any provider."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """A `Writer` that also repeats values, deletes ranges, uses leases and transactions, and compacts."""
 
-from __future__ import annotations
-
 from random import Random
 
 from etcdtui.errors import EtcdError

@@ -1,7 +1,5 @@
 """Waits for an event that can only be polled."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 

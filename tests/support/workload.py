@@ -1,7 +1,5 @@
 """A seeded mix of client writes, with the patterns that make two histories hard to tell apart."""
 
-from __future__ import annotations
-
 from random import Random
 
 from tests.support.requests import Delete, Grant, Put, Revoke, Txn

@@ -1,7 +1,5 @@
 """A client that writes continuously, records the acknowledged writes, and verifies them at the end."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Sequence

@@ -1,7 +1,5 @@
 """A real nameserver for one test zone, over UDP and TCP. It serves only A and SRV records."""
 
-from __future__ import annotations
-
 import contextlib
 import ipaddress
 import socketserver

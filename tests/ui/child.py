@@ -1,7 +1,5 @@
 """Runs the console on a scripted session and obeys line-based commands from `tests.ui.terminal`."""
 
-from __future__ import annotations
-
 import os
 import sys
 import threading

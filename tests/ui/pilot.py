@@ -1,7 +1,5 @@
 """Helpers that run the console under Textual's pilot and read its screen as text."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager

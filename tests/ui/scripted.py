@@ -1,7 +1,5 @@
 """A fake session that shows snapshots built by the test. It proves nothing about polling or changing etcd."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections import deque

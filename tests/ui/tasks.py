@@ -1,7 +1,5 @@
 """Does four everyday tasks in the real console under tmux, and counts their keystrokes."""
 
-from __future__ import annotations
-
 import json
 import re
 import shutil

@@ -1,7 +1,5 @@
 """Runs the console in its own pty and records every byte that it writes."""
 
-from __future__ import annotations
-
 import fcntl
 import os
 import pty

@@ -1,7 +1,5 @@
 """Text has enough contrast in every theme, and the default theme suits the terminal."""
 
-from __future__ import annotations
-
 import re
 from itertools import chain, product
 

@@ -1,7 +1,5 @@
 """Custom commands: placeholder expansion, and the terminal state before, during and after a command."""
 
-from __future__ import annotations
-
 import os
 import re
 import signal

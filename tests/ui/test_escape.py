@@ -1,7 +1,5 @@
 """Esc followed immediately by another key, which reaches the console as Alt+key."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 from pathlib import Path

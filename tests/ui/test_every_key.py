@@ -4,8 +4,6 @@ Screens are found by pressing keys and by running every command of the palette, 
 covered without a change here. Plans are made and reviewed on a real cluster, but their steps are not run.
 """
 
-from __future__ import annotations
-
 import asyncio
 import importlib
 import os

@@ -1,7 +1,5 @@
 """Redundant terminal output is skipped without changing how the screen looks."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """Ctrl+C and Ctrl+Z have their usual effect in a terminal."""
 
-from __future__ import annotations
-
 import shlex
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Browsing history and metric charts in the console, using a history file on disk."""
 
-from __future__ import annotations
-
 import re
 import time
 from dataclasses import replace

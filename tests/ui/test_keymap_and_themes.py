@@ -1,7 +1,5 @@
 """Valid and invalid user-defined keymaps and themes."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from pathlib import Path

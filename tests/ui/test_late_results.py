@@ -1,7 +1,5 @@
 """The console survives and reports late results, errors in threads, and missing updates."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Iterator
 from dataclasses import replace

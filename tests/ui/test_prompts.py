@@ -1,7 +1,5 @@
 """Connection prompts in the console: passwords are never displayed, and only `y` accepts a host key."""
 
-from __future__ import annotations
-
 import threading
 
 import pytest

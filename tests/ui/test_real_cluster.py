@@ -1,7 +1,5 @@
 """The console on a real cluster: kill the leader, get a refusal for a second stop, and restart the member."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 The plans are compared on a local cluster. For the actions that it lacks, only the options are compared.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from contextlib import closing

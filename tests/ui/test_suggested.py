@@ -1,7 +1,5 @@
 """Suggested commands appear as keys and palette names, and start with their target and options."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

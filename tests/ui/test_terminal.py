@@ -1,7 +1,5 @@
 """Tests a terminal that hangs up with output pending, and the terminal output after a crash."""
 
-from __future__ import annotations
-
 import os
 import pty
 import select

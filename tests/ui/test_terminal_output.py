@@ -1,7 +1,5 @@
 """Tests the amount of terminal output: none while idle, and little when one cell changes."""
 
-from __future__ import annotations
-
 import signal
 import termios
 from collections.abc import Callable, Iterator

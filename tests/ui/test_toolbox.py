@@ -1,7 +1,5 @@
 """Tests filters, the command palette, zoom, screenshots and the column chooser."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 from typing import Any

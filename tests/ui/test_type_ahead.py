@@ -1,7 +1,5 @@
 """Type-ahead: keys typed quickly never run a plan, and they reach the intended field."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator
 

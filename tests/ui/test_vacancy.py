@@ -1,7 +1,5 @@
 """The console on hosts without etcd. The search is a stand-in, and proves nothing about the detection."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

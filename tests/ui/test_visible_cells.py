@@ -1,7 +1,5 @@
 """The visible screen is current. The tests read tmux's cells, because a widget can hold more."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 import tempfile

@@ -1,7 +1,5 @@
 """A wait names its subject and shows a clock, and a discarded `y` is reported."""
 
-from __future__ import annotations
-
 import re
 import threading
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Stages faults on three real members, and compares each surface with the result of etcdctl."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import re

@@ -1,7 +1,5 @@
 """The verdict's invariants, for every combination of faults in clusters of 1, 2, 3 and 5 members."""
 
-from __future__ import annotations
-
 import contextlib
 from itertools import combinations_with_replacement, product
 

@@ -1,7 +1,5 @@
 """A model of what each fault looks like from outside. Only the labs' test_verdict.py prove that."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from enum import StrEnum
 

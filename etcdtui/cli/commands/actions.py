@@ -1,7 +1,5 @@
 """Commands that change a cluster: run actions, run saved plans, and resume interrupted plans."""
 
-from __future__ import annotations
-
 import argparse
 import dataclasses
 import json
@@ -10,7 +8,7 @@ import sys
 from collections.abc import Iterator, Sequence
 from contextlib import closing, contextmanager
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from etcdtui import exit_codes
 from etcdtui.cli import command_signals
@@ -48,16 +46,13 @@ from etcdtui.runtime import lost_terminal
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import Command
 from etcdtui.user_files import user_path
-
-if TYPE_CHECKING:
-    from etcdtui.cli.output.live_output import LivePlan
+lazy from etcdtui.cli.commands.launch import bootstrap_wizard
+lazy from etcdtui.cli.output.live_output import LivePlan
 
 
 def act(args: argparse.Namespace) -> int:
     """Run the action that the arguments select, and return the exit code."""
     if bootstrap.wants_wizard(args):
-        from etcdtui.cli.commands.launch import bootstrap_wizard
-
         return bootstrap_wizard(args)
     given = options(args)
     config = read_config(args)
@@ -269,8 +264,6 @@ def _valid_consent(args: argparse.Namespace, plan: Plan) -> Consent:
 def _display(args: argparse.Namespace, names: MemberNames) -> PlanLines | LivePlan:
     if args.verbose or args.output == "json" or not can_redraw(sys.stdout):
         return PlanLines(names)
-    from etcdtui.cli.output.live_output import LivePlan
-
     return LivePlan(names)
 
 

@@ -1,7 +1,5 @@
 """The `alerts` commands. They do not connect to the cluster."""
 
-from __future__ import annotations
-
 import argparse
 import time
 from functools import partial

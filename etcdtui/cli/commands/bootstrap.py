@@ -1,7 +1,5 @@
 """The bootstrap wizard and the `render` and `adopt` commands."""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import shlex
@@ -31,6 +29,10 @@ from etcdtui.providers.factory import DEFAULT_STATEFULSET_NAME, open_provider
 from etcdtui.providers.kube.connection.kubeconfig import namespace_of
 from etcdtui.providers.setup.bootstrap import PreflightResult
 from etcdtui.runtime import adoption, console_signals
+lazy from etcdtui.providers.kube.bootstrap.manifests import Manifests
+lazy from etcdtui.providers.ssh.bootstrap import member_setup
+lazy from etcdtui.ui.prompter import ConsolePrompter
+lazy from etcdtui.ui.wizard.app import WizardApp
 
 NAMESPACE = "default"
 """Namespace to use if neither the profile nor its context sets one."""
@@ -61,8 +63,6 @@ def render(profile: Profile, *, bootstrapped: bool = False, only: str = "") -> s
 
 
 def _manifests(profile: KubeProfile, bootstrapped: bool, only: str) -> str:
-    from etcdtui.providers.kube.bootstrap.manifests import Manifests
-
     assert profile.bootstrap is not None  # noqa: S101  # checked by the caller
     namespace = profile.namespace or namespace_of(profile.context, profile.kubeconfig) or NAMESPACE
     builder = Manifests(profile.bootstrap, profile.statefulset or DEFAULT_STATEFULSET_NAME, namespace)
@@ -81,8 +81,6 @@ def _manifests(profile: KubeProfile, bootstrapped: bool, only: str) -> str:
 
 
 def _hosts(name: str, plan: HostsBootstrap, bootstrapped: bool) -> Iterator[str]:
-    from etcdtui.providers.ssh.bootstrap import member_setup
-
     for member in plan.members:
         yield f"### {member.host}: member {member.name}"
         if plan.tls in (Tls.GENERATED, Tls.PROVIDED):
@@ -128,9 +126,6 @@ def _run_wizard(args: argparse.Namespace, first: Draft) -> Profile | None:
     The profile is saved before the first change, so that `bootstrap NAME` can resume an interrupted bootstrap
     and `destroy NAME` can clean up. If the cluster is never created, the console offers to bootstrap it.
     """
-    from etcdtui.ui.prompter import ConsolePrompter
-    from etcdtui.ui.wizard.app import WizardApp
-
     config = read_config(args, required=False)
     file = find_file(args.config)[0]
     check_writable(file)

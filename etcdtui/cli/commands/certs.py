@@ -1,7 +1,5 @@
 """`etcdtui certs`: lists the certificates of clusters."""
 
-from __future__ import annotations
-
 import argparse
 import time
 from datetime import UTC, datetime

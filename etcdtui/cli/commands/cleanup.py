@@ -1,7 +1,5 @@
 """`etcdtui cleanup`: lists the leftovers, or runs the plan that removes some."""
 
-from __future__ import annotations
-
 import argparse
 
 from etcdtui.cli.commands.actions import act

@@ -3,8 +3,6 @@
 It needs no Kubernetes permissions.
 """
 
-from __future__ import annotations
-
 import argparse
 import re
 from collections.abc import Mapping

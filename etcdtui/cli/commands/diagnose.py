@@ -1,22 +1,21 @@
 """The command `diagnose`: lists the problems of a cluster, the most urgent first, and how to fix them."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 import time
 from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING
+from importlib import import_module
 
 from etcdtui.cli.output.printing import progress_line
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config, target_arguments
 from etcdtui.runtime.session import Session
-
-if TYPE_CHECKING:
-    from etcdtui.cli.fleet import Reply
-    from etcdtui.cli.output.diagnosis import Diagnosis
+lazy from etcdtui.cli.fleet import Reply, run_on_each
+lazy from etcdtui.cli.output.diagnosis import Diagnosis, objects_of, one_line, print_diagnosis, summarize
+lazy from etcdtui.cli.output.diagnosis_page import print_page
+lazy from etcdtui.runtime.diagnosis.sources import find_slow_clients
+lazy from etcdtui.runtime.diagnosis.writers import find_most_written
 
 METRICS_INTERVAL = 0.5
 """Seconds between two scrapes of the metrics. Disk latency is computed from their difference."""
@@ -25,20 +24,14 @@ METRICS_INTERVAL = 0.5
 def diagnose(args: argparse.Namespace) -> int:
     config = read_config(args)
     if profiles := choose_several(args, config):
-        from etcdtui.cli.fleet import run_on_each
-
         return run_on_each(profiles, args, partial(_reply, args), judging=True)
     with opened(args, config, judging=True) as session, progress_line() as show:
         result = _diagnose(args, session, show)
 
     as_json = args.output == "json"
     if sys.stdout.isatty() and not as_json:
-        from etcdtui.cli.output.diagnosis_page import print_page
-
         print_page(result, target_arguments(args), verbose=args.verbose)
     else:
-        from etcdtui.cli.output.diagnosis import print_diagnosis
-
         print_diagnosis(result, target_arguments(args), as_json=as_json, verbose=args.verbose)
     return result.exit_code
 
@@ -49,11 +42,7 @@ def _diagnose(args: argparse.Namespace, session: Session, show: Callable[[str], 
     session.settled()
     until = time.monotonic() + args.watch
     show(f"watching the members for {args.watch:g} s, and checking the nodes")
-    # These imports run during the watch.
-    from etcdtui.cli.output.diagnosis import summarize
-    from etcdtui.runtime.diagnosis.sources import find_slow_clients
-    from etcdtui.runtime.diagnosis.writers import find_most_written
-
+    import_module("etcdtui.cli.output.diagnosis")  # during the watch, not after it
     report = session.diagnosis.run(
         lambda _: show("checking health and logs"), compare_data=args.data, watch_until=until
     )
@@ -69,9 +58,6 @@ def _diagnose(args: argparse.Namespace, session: Session, show: Callable[[str], 
 
 
 def _reply(args: argparse.Namespace, session: Session) -> Reply:
-    from etcdtui.cli.fleet import Reply
-    from etcdtui.cli.output.diagnosis import objects_of, one_line
-
     result = _diagnose(args, session)
     target = target_arguments(args, session.profile)
     return Reply(result.exit_code, one_line(result), {"findings": objects_of(result, target)})

@@ -1,7 +1,5 @@
 """The command `demo --drill`: opens the console on a temporary cluster that was broken on purpose."""
 
-from __future__ import annotations
-
 import argparse
 import shlex
 import shutil
@@ -18,6 +16,7 @@ from etcdtui.providers.local.cluster_file import CLUSTER_FILE
 from etcdtui.providers.local.demo import attach_demo
 from etcdtui.runtime.demo.drills import DRILLS, Attempt, stage
 from etcdtui.runtime.session import Session
+lazy from etcdtui.ui.app import EtcdtuiApp, run_console
 
 NAME = "drill"
 """The name of the cluster."""
@@ -48,8 +47,6 @@ def _run(name: str, settings: UiSettings) -> int:
         session = Session.of(attach_demo(directory), local(str(directory)), settings)
         cleanup.close(session.close)
         session.target = shlex.join(("--local", "--dir", str(directory)))
-        from etcdtui.ui.app import EtcdtuiApp, run_console
-
         # Without a fleet, the console cannot open another cluster.
         run_console(EtcdtuiApp(session, settings, demo=True, drill=attempt))
     print(f"Drill {name}: {'repaired' if attempt.is_repaired else 'not repaired'}. Its cluster was deleted.")

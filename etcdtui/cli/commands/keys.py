@@ -1,7 +1,5 @@
 """The `space` and `browse` commands."""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 from collections import deque
@@ -17,12 +15,12 @@ from etcdtui.ops.shared.keys.names import to_bytes, to_text
 from etcdtui.providers.offline.snapshot_provider import SnapshotProvider
 from etcdtui.runtime.keys.browser import KeyReader
 from etcdtui.runtime.session import Session
+lazy from etcdtui.cli.commands.launch import in_terminal
+lazy from etcdtui.ui.app import BrowserApp, run_console
 
 
 def browse(args: argparse.Namespace) -> int:
     """Open the key browser on a file."""
-    from etcdtui.cli.commands.launch import in_terminal
-    from etcdtui.ui.app import BrowserApp, run_console
 
     def opened() -> int:
         with opened_file(args.file, args.identity) as file:

@@ -1,7 +1,5 @@
 """The `launch` and `demo` commands."""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import dataclasses
@@ -11,7 +9,6 @@ import termios
 from collections.abc import Callable, Sequence
 from concurrent.futures import wait
 from functools import partial
-from typing import TYPE_CHECKING
 
 from etcdtui import exit_codes
 from etcdtui.cli.output.printing import print_error
@@ -34,11 +31,12 @@ from etcdtui.providers.factory import open_for_console, stop_local
 from etcdtui.runtime import console_signals, startup
 from etcdtui.runtime.session import Session
 from etcdtui.ui.prompter import ConsolePrompter
-
-if TYPE_CHECKING:
-    from etcdtui.config.remote import KubeProfile, SshProfile
-    from etcdtui.runtime.fleet import Fleet
-    from etcdtui.ui.app import EtcdtuiApp
+lazy from etcdtui.cli.commands.bootstrap import wizard, wizard_from
+lazy from etcdtui.config.remote import KubeProfile, SshProfile
+lazy from etcdtui.providers.discovery import search, with_this_host
+lazy from etcdtui.runtime.demo.samples import run_client
+lazy from etcdtui.runtime.fleet import Fleet, NoCluster
+lazy from etcdtui.ui.app import EtcdtuiApp, run_console
 
 HEAD_START = 0.3
 """Maximum seconds that the first frame waits for the connections to be started."""
@@ -100,8 +98,6 @@ class _WizardWanted(Exception):
 
 
 def _run(app: EtcdtuiApp) -> int:
-    from etcdtui.ui.app import run_console
-
     code = run_console(app)
     if app.wizard_for is not None and not console_signals.received():
         raise _WizardWanted(app.wizard_for)
@@ -116,16 +112,12 @@ def _with_wizard(args: argparse.Namespace, run: Callable[[], int]) -> int:
         except _WizardWanted as wanted:
             origin = wanted.profile
 
-        from etcdtui.cli.commands.bootstrap import wizard_from
-
         if (code := _after_wizard(args, wizard_from(args, origin))) is not None:
             return code
 
 
 def bootstrap_wizard(args: argparse.Namespace) -> int:
     """Run `etcdtui bootstrap` without a profile."""
-    from etcdtui.cli.commands.bootstrap import wizard
-
     if (code := _after_wizard(args, wizard(args))) is None:
         print("Cancelled")
     return code or 0
@@ -174,8 +166,6 @@ def _open(
         cleanup.close(session.close)
         # The logins then proceed while Textual is imported. A prompt waits until the console runs.
         wait([session.tasks.spawn("connect", cluster.provider.observer.start_connecting)], HEAD_START)
-        from etcdtui.ui.app import EtcdtuiApp
-
         session.target = shlex.join(_target(args, config, profile, is_new=begin == "bootstrap"))
         launched = session.watch_plans().expect_launch() if cluster.starts else lambda: None
 
@@ -183,8 +173,6 @@ def _open(
             try:
                 line = startup.prepare(cluster)
                 if getattr(args, "sample_data", False):
-                    from etcdtui.runtime.demo.samples import run_client
-
                     session.tasks.spawn("sample client", partial(run_client, session))
                 return line
             finally:
@@ -220,10 +208,6 @@ def _target(args: argparse.Namespace, config: Config, profile: Profile, *, is_ne
 
 def _list(args: argparse.Namespace, config: Config, profiles: Sequence[Profile]) -> int:
     """Open a console with a list of clusters; return its exit code."""
-    from etcdtui.providers.discovery import search, with_this_host
-    from etcdtui.runtime.fleet import NoCluster
-    from etcdtui.ui.app import EtcdtuiApp
-
     prompter = ConsolePrompter()
     with Cleanup() as cleanup:
         # A placeholder session behind the list, until a cluster is opened.
@@ -248,8 +232,6 @@ def _fleet(
     prompter: ConsolePrompter,
     cleanup: Cleanup,
 ) -> Fleet:
-    from etcdtui.runtime.fleet import Fleet
-
     fleet = Fleet(
         profiles,
         lambda profile: settings_for(args, config, profile),

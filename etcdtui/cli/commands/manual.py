@@ -1,7 +1,5 @@
 """The `completion` and `man` commands."""
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Iterable, Iterator
 from typing import cast

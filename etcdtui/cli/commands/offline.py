@@ -1,7 +1,5 @@
 """The `config`, `themes` and `audit` commands, which do not contact a cluster."""
 
-from __future__ import annotations
-
 import argparse
 from collections import deque
 from collections.abc import Mapping
@@ -19,6 +17,7 @@ from etcdtui.errors import ConfigError, UsageError
 from etcdtui.model.cluster_names import shorten_stored
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ui.themes import available_themes
+lazy from etcdtui.ops.engine.records.audit import AuditLog
 
 _AUDIT_HEADINGS = (
     Heading("time"),
@@ -83,8 +82,6 @@ def themes(_args: argparse.Namespace) -> int:
 
 
 def audit(args: argparse.Namespace) -> int:
-    from etcdtui.ops.engine.records.audit import AuditLog
-
     log = AuditLog(paths.audit_file())
     records = list(deque(log.read(), maxlen=args.last))
     if log.problem:

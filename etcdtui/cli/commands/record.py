@@ -3,8 +3,6 @@
 It records a cluster's history, saves scheduled snapshots, sends alerts, and defragments if asked to.
 """
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import threading
@@ -19,6 +17,7 @@ from etcdtui.config.profiles import Config, Profile
 from etcdtui.debug_log import suppress
 from etcdtui.errors import UsageError
 from etcdtui.runtime.monitoring.recorder import Opener, Recorder
+lazy from etcdtui.runtime.monitoring.exporter import exporting
 
 
 def record(args: argparse.Namespace) -> int:
@@ -29,8 +28,6 @@ def record(args: argparse.Namespace) -> int:
 
     with contextlib.ExitStack() as stack:
         if args.listen:
-            from etcdtui.runtime.monitoring.exporter import exporting
-
             stack.enter_context(exporting(recorders, *args.listen))
 
         if several:

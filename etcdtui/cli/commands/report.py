@@ -1,7 +1,5 @@
 """The `report` command, which summarizes a cluster's recent history for a ticket or a post-mortem."""
 
-from __future__ import annotations
-
 import argparse
 import re
 import time

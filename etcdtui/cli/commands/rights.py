@@ -1,7 +1,5 @@
 """The `rights` command, which prints the minimum permissions for a profile in a ready-to-apply form."""
 
-from __future__ import annotations
-
 import argparse
 import re
 from collections.abc import Iterable

@@ -1,7 +1,5 @@
 """The `salvage` command: rebuilds a cluster from damaged data, or with ``--to`` only writes a snapshot."""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import io

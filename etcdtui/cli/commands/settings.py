@@ -1,7 +1,5 @@
 """`etcdtui settings`: prints the effective settings of all members, their sources and their differences."""
 
-from __future__ import annotations
-
 import argparse
 
 from etcdtui import exit_codes

@@ -1,7 +1,5 @@
 """The commands `snapshot save`, `list`, `verify` and `delete`."""
 
-from __future__ import annotations
-
 import argparse
 import os
 import re
@@ -12,7 +10,7 @@ from contextlib import AbstractContextManager, nullcontext
 from fnmatch import fnmatchcase
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from etcdtui.cli.etcdctl.cluster import select
 from etcdtui.cli.output.printing import can_redraw, confirm, print_error
@@ -49,9 +47,10 @@ from etcdtui.runtime.identify import note_process
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import Command
 from etcdtui.user_files import user_path
-
-if TYPE_CHECKING:
-    from etcdtui.cli.fleet import Reply
+lazy from etcdtui.cli.fleet import Reply, run_on_each
+lazy from etcdtui.cli.output.live_output import transfer_bar
+lazy from etcdtui.ops.engine.retry import retry_during_transition
+lazy from etcdtui.ops.shared.backups.local_copies import locate
 
 _HEADINGS = (
     Heading("snapshot"),
@@ -77,8 +76,6 @@ def save(args: argparse.Namespace) -> int:
     elif profiles := choose_several(args, config):
         if args.file:
             raise UsageError("--file cannot be used with several clusters", "use --directory")
-        from etcdtui.cli.fleet import run_on_each
-
         return run_on_each(profiles, args, partial(_reply, args, config))
     with opened(args, config) as session:
         saved = _save(args, config, session, has_bar=can_redraw(sys.stderr))
@@ -168,8 +165,6 @@ def _save(args: argparse.Namespace, config: Config, session: Session, *, has_bar
 
 
 def _reply(args: argparse.Namespace, config: Config, session: Session) -> Reply:
-    from etcdtui.cli.fleet import Reply
-
     saved = _save(args, config, session)
     return Reply(0, "; ".join(filter(None, (saved.text, saved.deleted))), saved.figures)
 
@@ -191,16 +186,12 @@ def _wait_for_quorum(session: Session, *, allow_stale: bool) -> ClusterState:
 
     if quorum_status(state := session.settled()).has_quorum:
         return state
-    from etcdtui.ops.engine.retry import retry_during_transition
-
     return retry_during_transition(require_quorum, session)
 
 
 def _progress(expected: int, *, is_shown: bool) -> AbstractContextManager[Callable[[int], None]]:
     if not is_shown:
         return nullcontext(lambda _size: None)
-    from etcdtui.cli.output.live_output import transfer_bar
-
     return transfer_bar("saving the snapshot", expected)
 
 
@@ -276,8 +267,6 @@ def _locations(args: argparse.Namespace) -> list[str]:
 
 
 def verify(args: argparse.Namespace) -> int:
-    from etcdtui.ops.shared.backups.local_copies import locate
-
     store, name = locate(args.file)
     if is_address(args.file) or name.endswith(".age"):
         location = store.location(name)
@@ -314,8 +303,6 @@ def verify(args: argparse.Namespace) -> int:
 
 
 def delete(args: argparse.Namespace) -> int:
-    from etcdtui.ops.shared.backups.local_copies import locate
-
     targets = [locate(word) for word in args.files]
     for store, name in targets:
         if store.record(name) is None:

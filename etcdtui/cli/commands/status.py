@@ -1,13 +1,10 @@
 """The read-only commands `status`, `members`, `health` and `doctor`."""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import dataclasses
 import sys
 from functools import partial
-from typing import TYPE_CHECKING
 
 from etcdtui.cli.output.page import print_wrapped_error
 from etcdtui.cli.output.printing import print_error
@@ -38,11 +35,14 @@ from etcdtui.model.views.tables import (
 )
 from etcdtui.providers.factory import open_provider
 from etcdtui.suggestions import Command
-
-if TYPE_CHECKING:
-    from etcdtui.cli.fleet import Reply
-    from etcdtui.model.health import Finding, HealthReport
-    from etcdtui.runtime.session import Session
+lazy from etcdtui.cli.fleet import Reply, run_on_each, status_of
+lazy from etcdtui.cli.output.health import print_health_page, print_lines
+lazy from etcdtui.model.findings import combine
+lazy from etcdtui.model.findings.notes import details_of
+lazy from etcdtui.model.findings.rules import manual_of, unchecked
+lazy from etcdtui.model.health import Finding, HealthReport
+lazy from etcdtui.runtime.diagnosis.storage import with_storage
+lazy from etcdtui.runtime.session import Session
 
 
 def _verdict(messages: list[str], state: ClusterState) -> int:
@@ -56,8 +56,6 @@ def _verdict(messages: list[str], state: ClusterState) -> int:
 def status(args: argparse.Namespace) -> int:
     config = read_config(args)
     if profiles := choose_several(args, config):
-        from etcdtui.cli.fleet import status_of
-
         return status_of(profiles, args)
     with opened(args, config, judging=True) as session:
         state = session.check_data(session.settled())
@@ -97,12 +95,8 @@ def members(args: argparse.Namespace) -> int:
 
 
 def health(args: argparse.Namespace) -> int:
-    from etcdtui.model.findings.rules import unchecked
-
     config = read_config(args)
     if profiles := choose_several(args, config):
-        from etcdtui.cli.fleet import run_on_each
-
         return run_on_each(profiles, args, partial(_health_reply, args), judging=True)
     with opened(args, config, judging=True) as session:
         state = session.settled()
@@ -112,15 +106,11 @@ def health(args: argparse.Namespace) -> int:
     elif args.output == "report":
         print_json(_report(report, target_arguments(args)))
     elif is_for_terminal(args):
-        from etcdtui.cli.output.health import print_health_page
-
         print_health_page(args, report, state, target_arguments(args))
         if sys.stderr.isatty():
             # The page has shown the problems, and ends with the next step.
             return exit_code(report.problems, state)
     else:
-        from etcdtui.cli.output.health import print_lines
-
         print_lines(args, report, state, target_arguments(args))
 
     warnings = [f.message for f in report.findings if f.severity is Severity.WARNING]
@@ -132,9 +122,6 @@ def health(args: argparse.Namespace) -> int:
 
 
 def _check_health(session: Session, state: ClusterState, timeout: float | None) -> HealthReport:
-    from etcdtui.model.findings import combine
-    from etcdtui.runtime.diagnosis.storage import with_storage
-
     state = with_storage(session.provider, session.check_data(state))
     report = session.diagnosis.check_health(state, timeout)
     findings = session.diagnosis.plan_remedies(combine(state, report.findings), state)
@@ -142,8 +129,6 @@ def _check_health(session: Session, state: ClusterState, timeout: float | None) 
 
 
 def _health_reply(args: argparse.Namespace, session: Session) -> Reply:
-    from etcdtui.cli.fleet import Reply
-
     state = session.settled()
     report = _check_health(session, state, args.timeout)
     messages = report.problems
@@ -152,9 +137,6 @@ def _health_reply(args: argparse.Namespace, session: Session) -> Reply:
 
 
 def _report(report: HealthReport, target: list[str]) -> dict[str, object]:
-    from etcdtui.model.findings.notes import details_of
-    from etcdtui.model.findings.rules import manual_of
-
     return {
         "healthy": report.healthy,
         "wall_time": report.wall_time,
@@ -199,8 +181,6 @@ def doctor(args: argparse.Namespace) -> int:
 
 def _permission_object(finding: Finding) -> dict[str, object]:
     """Return the JSON object of a finding of `doctor`. The fields that are always empty are released."""
-    from etcdtui.model.findings.rules import manual_of
-
     return {
         "check": finding.check, "severity": finding.severity, "code": finding.code,
         "message": finding.message, "remedy": finding.remedy, "row": finding.row, "cause": finding.cause,

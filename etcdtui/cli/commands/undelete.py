@@ -1,7 +1,5 @@
 """The commands `undelete` and `diff`: list deleted and changed keys, and restore them."""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import re
@@ -43,6 +41,8 @@ from etcdtui.runtime.keys.browser import was_compacted
 from etcdtui.runtime.keys.revisions import MOMENT, ClusterMoment, find_revision, open_source
 from etcdtui.runtime.session import Session
 from etcdtui.user_files import user_path
+lazy from etcdtui.cli.commands.actions import decide
+lazy from etcdtui.ops.actions.recovery.salvage_file import readable_keys
 
 
 def add_commands(commands: Any) -> None:
@@ -133,8 +133,6 @@ def undelete(args: argparse.Namespace) -> int:
     """Restore deleted keys, or write them to files."""
     if args.to_files:
         return _to_files(args)
-    from etcdtui.cli.commands.actions import decide
-
     options = _filter(args)
     with contextlib.ExitStack() as stack:
         file = _open_file(stack, args.source, args)
@@ -365,8 +363,6 @@ def opened_file(path: str, identity: str | None = None, prefix: bytes = b"") -> 
             with suppress(EtcdtuiError):
                 keys = stack.enter_context(contextlib.closing(verified_keys(file, prefix)))
         if keys is None:
-            from etcdtui.ops.actions.recovery.salvage_file import readable_keys
-
             keys = stack.enter_context(readable_keys(file))
         for warning in keys.warnings:
             print(f"warning: {sanitize(warning)}", file=sys.stderr)

@@ -1,7 +1,5 @@
 """The `wait` command, which exits once a cluster is healthy, has quorum or has a leader."""
 
-from __future__ import annotations
-
 import argparse
 import threading
 from collections.abc import Callable

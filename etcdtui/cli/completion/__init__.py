@@ -5,21 +5,16 @@ therefore need no update when commands change, and can complete current profiles
 module imports no command modules, because that would be too slow for completion.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re
 import sys
 from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from etcdtui import __version__, paths
 from etcdtui.user_files import decode_text, read_user_file, user_path
-
-if TYPE_CHECKING:
-    from etcdtui.cli.completion.table import Table
+lazy from etcdtui.cli.completion.table import Table, build
 
 
 def complete(words: Sequence[str]) -> int:
@@ -52,8 +47,6 @@ def _table() -> Table:
             return table
     except OSError, ValueError, KeyError, TypeError:
         pass
-    from etcdtui.cli.completion.table import build
-
     table = build()
     try:
         file.parent.mkdir(parents=True, exist_ok=True)

@@ -1,7 +1,5 @@
 """The table of commands, flags and arguments for completion, built from the parser."""
 
-from __future__ import annotations
-
 import argparse
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Adds etcdctl's commands to the parser."""
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Callable, Sequence
 from functools import partial
@@ -12,6 +10,7 @@ from etcdtui.cli.etcdctl.lines import GLOBAL, IGNORED, IGNORED_SIZES, IGNORED_SW
 from etcdtui.cli.parsing.arguments import Parser, add_target
 from etcdtui.config.etcdctl_environment import go_duration
 from etcdtui.model.text import upper_first
+lazy from etcdtui.cli.etcdctl import reading
 
 
 def add(commands: Any, name: str, build: Callable[[str], Parser]) -> None:
@@ -20,8 +19,6 @@ def add(commands: Any, name: str, build: Callable[[str], Parser]) -> None:
     Args:
         build: returns the parser for a given command. `ctl` uses it to parse the other commands.
     """
-    from etcdtui.cli.etcdctl import reading
-
     line = LINES[name]
     command: Parser = commands.add_parser(
         name,

@@ -1,7 +1,5 @@
 """Selects the cluster for an etcdctl command line and sends requests to it."""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import os
@@ -33,6 +31,7 @@ from etcdtui.exit_codes import REFUSED
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.base import Provider
 from etcdtui.providers.factory import open_provider
+lazy from etcdtui.ops.engine.records.audit import AuditLog, Phase, Record
 
 DEFAULT_ENDPOINTS = ("127.0.0.1:2379",)
 CONNECT_TIMEOUT = 20.0
@@ -201,8 +200,6 @@ class SelectedCluster:
             what: description of the request for the audit log, without secrets.
             failed: format string for the error message. The braces are replaced by etcd's error.
         """
-        from etcdtui.ops.engine.records.audit import AuditLog, Phase, Record
-
         self.check_writable()
         log = AuditLog(paths.audit_file())
         began = time.monotonic()

@@ -1,7 +1,5 @@
 """Safeguards for range deletions in `del` and `txn`: a refusal, a preview, a question and a saved copy."""
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

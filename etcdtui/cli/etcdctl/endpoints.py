@@ -1,7 +1,5 @@
 """The `endpoint` and `version` commands."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 import time

@@ -1,7 +1,5 @@
 """Formats and parses strings, numbers and durations the way Go does."""
 
-from __future__ import annotations
-
 import re
 
 _ESCAPES = {

@@ -1,7 +1,5 @@
 """The commands `get`, `put`, `del` and `compaction`."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 import time
@@ -14,6 +12,7 @@ from etcdtui.cli.etcdctl.go_text import quoted, truth
 from etcdtui.cli.etcdctl.lines import BAD_ARGUMENTS, BAD_FEATURE, ERROR, LineError, expect
 from etcdtui.cli.etcdctl.output import Texts, encoded, form_of, header, show, write
 from etcdtui.etcd.values import prefix_end
+lazy from etcdtui.cli.etcdctl import deletion
 
 _TARGETS = {"": 0, "KEY": 0, "VERSION": 1, "CREATE": 2, "MODIFY": 3, "VALUE": 4}
 _ORDERS = {"": 0, "ASCEND": 1, "DESCEND": 2}
@@ -41,8 +40,6 @@ def put(args: argparse.Namespace) -> int:
 
 
 def delete(args: argparse.Namespace) -> int:
-    from etcdtui.cli.etcdctl import deletion
-
     fields = delete_fields(args)
     form_of(args)  # A wrong format must fail before the deletion, not after it.
     if len(args.words) > 1 and not args.range and not args.dry_run:

@@ -1,7 +1,5 @@
 """The `lease` command."""
 
-from __future__ import annotations
-
 import argparse
 import time
 from typing import Any

@@ -1,7 +1,5 @@
 """Definitions of the etcdctl commands: flags, exit codes and errors."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The `member`, `alarm` and `ctl` commands. Changes run as etcdtui actions, so their preconditions apply."""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import sys

@@ -1,7 +1,5 @@
 """etcdctl's output formats: simple, json, fields, table and protobuf."""
 
-from __future__ import annotations
-
 import argparse
 import base64
 import json

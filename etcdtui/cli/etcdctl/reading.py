@@ -1,7 +1,5 @@
 """Parses a command line like etcdctl: flags in any position, abbreviated commands and ETCDCTL_* variables."""
 
-from __future__ import annotations
-
 import argparse
 import os
 from collections.abc import Callable, Mapping, Sequence
@@ -11,6 +9,7 @@ from etcdtui.cli.etcdctl.lines import ERROR, LINES, LineError, abbreviated, comm
 from etcdtui.cli.output.results import Output
 from etcdtui.cli.parsing.arguments import Parser
 from etcdtui.config.etcdctl_environment import FALSE, TRUE, boolean, timeout
+lazy from etcdtui.config.yaml_tree import did_you_mean
 
 Build = Callable[[str], "Parser"]
 _REFUSED: Mapping[str, str] = {
@@ -159,8 +158,6 @@ def read_ctl(build: Build, parser: Parser, args: Sequence[str]) -> argparse.Name
         return read_ctl(build, parser, [*rest, "--help"])
     name = abbreviated(word, _COMMANDS)
     if name is None:
-        from etcdtui.config.yaml_tree import did_you_mean
-
         instead = did_you_mean(word, _COMMANDS - _REFUSED.keys())
         if word in _V2:
             instead = f": that is etcd's API v2, use {_V2[word]}"

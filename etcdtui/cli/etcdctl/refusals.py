@@ -3,8 +3,6 @@
 The request is not sent to get that answer, because etcd might carry out what a safety check has refused.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Callable, Iterator
 

@@ -1,7 +1,5 @@
 """The `snapshot status` and `snapshot restore` commands, which run etcdutl."""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import os

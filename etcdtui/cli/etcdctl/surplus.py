@@ -3,12 +3,11 @@
 etcdctl ignores many surplus arguments, so such a command would run on the default cluster.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple
+lazy from difflib import get_close_matches
 
 from etcdtui.cli.etcdctl.lines import LineError, abbreviated
 from etcdtui.cli.output.printing import can_ask, print_error
@@ -137,6 +136,4 @@ def _report_surplus(args: argparse.Namespace, line: Sequence[str], word: str, na
 
 
 def _similar(word: str, names: Collection[str]) -> str | None:
-    from difflib import get_close_matches
-
     return next(iter(get_close_matches(word, sorted(names), 1, _TYPO_SIMILARITY)), None)

@@ -1,7 +1,5 @@
 """The `txn` command, which reads a transaction from standard input."""
 
-from __future__ import annotations
-
 import argparse
 import re
 import sys

@@ -1,7 +1,5 @@
 """The `auth`, `user` and `role` commands."""
 
-from __future__ import annotations
-
 import argparse
 import getpass
 import sys

@@ -1,7 +1,5 @@
 """The `watch` command."""
 
-from __future__ import annotations
-
 import argparse
 import itertools
 import os

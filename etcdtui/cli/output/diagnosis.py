@@ -1,7 +1,5 @@
 """Ranks the findings of `diagnose`, and prints them for scripts: as lines or as JSON."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import accumulate
 from typing import NamedTuple

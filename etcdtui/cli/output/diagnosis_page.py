@@ -1,7 +1,5 @@
 """Lays out a diagnosis for a terminal: the impact, each cause once, and the next step beside the prompt."""
 
-from __future__ import annotations
-
 import shutil
 from collections import Counter
 from collections.abc import Callable, Sequence

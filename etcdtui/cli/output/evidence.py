@@ -1,7 +1,5 @@
 """The JSON of the evidence in `diagnose` and `report`."""
 
-from __future__ import annotations
-
 import time
 
 from etcdtui.model.clues.clue import Clue

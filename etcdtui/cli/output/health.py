@@ -1,7 +1,5 @@
 """Prints the result of `health`: like a diagnosis in a terminal, and as a line for each check otherwise."""
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Sequence
 from functools import partial
@@ -15,6 +13,8 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.views.tables import Cell
 from etcdtui.ops.command_lines import remedy_line
 from etcdtui.suggestions import Command
+lazy from etcdtui.cli.output.diagnosis import summarize
+lazy from etcdtui.cli.output.diagnosis_page import print_page
 
 _HEADINGS = (
     Heading("endpoint", 1),
@@ -39,9 +39,6 @@ def print_lines(
 def print_health_page(
     args: argparse.Namespace, report: HealthReport, state: ClusterState, target: Sequence[str]
 ) -> None:
-    from etcdtui.cli.output.diagnosis import summarize
-    from etcdtui.cli.output.diagnosis_page import print_page
-
     result = summarize(report, (), state, network=False)
     passed = [finding for finding in report.findings if finding.severity is Severity.OK]
     checks = ", ".join(dict.fromkeys(finding.check for finding in passed))

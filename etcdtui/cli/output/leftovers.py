@@ -1,7 +1,5 @@
 """Prints leftovers."""
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Iterator, Sequence
 from itertools import groupby

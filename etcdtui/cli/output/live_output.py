@@ -1,11 +1,8 @@
 """Shows a running plan or a transfer on a terminal. Import it lazily, because it imports rich."""
 
-from __future__ import annotations
-
 import contextlib
 import time
 from collections.abc import Callable, Iterator, Sequence
-from typing import TYPE_CHECKING
 
 from rich.console import Console, RenderableType
 from rich.live import Live
@@ -18,10 +15,8 @@ from etcdtui.debug_log import suppress
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.views.member_names import SAME_NAMES, MemberNames
 from etcdtui.providers.progress import share
-
-if TYPE_CHECKING:
-    from etcdtui.ops.engine.plan import Result
-    from etcdtui.ops.engine.runner import Progress
+lazy from etcdtui.ops.engine.plan import Result
+lazy from etcdtui.ops.engine.runner import Progress
 
 _BAR_WIDTH = 16
 _MARKS = {"running": ("◌", ".", "cyan"), "done": ("✔", "+", "green"), "stopped": ("✖", "x", "red")}

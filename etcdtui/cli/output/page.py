@@ -1,7 +1,5 @@
 """Paragraphs for a terminal, with word wrap and color. A command has no line break, so it can be copied."""
 
-from __future__ import annotations
-
 import math
 import os
 import re

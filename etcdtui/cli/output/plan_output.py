@@ -1,7 +1,5 @@
 """Prints the progress and the summary of a plan as plain lines, for logs and for --verbose."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Sequence
 

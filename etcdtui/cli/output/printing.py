@@ -1,13 +1,13 @@
 """Prints tables, manifests and errors, and prompts for confirmation."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import sys
 import unicodedata
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, TextIO
+
+lazy import yaml
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import UsageError
@@ -73,7 +73,6 @@ def print_error(text: str) -> None:
 
 def manifests(objects: Iterable[Mapping[str, Any]]) -> str:
     """Return Kubernetes objects as YAML."""
-    import yaml
 
     class Dumper(yaml.SafeDumper):
         """Writes multi-line text in block style, and never writes anchors."""

@@ -1,17 +1,13 @@
 """JSON output for scripts. `print_outcome` uses the same keys for all commands."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Sequence
 from signal import SIGALRM, SIGHUP, SIGINT, SIGTERM
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from etcdtui import exit_codes
 from etcdtui.model.cluster import ClusterState
-
-if TYPE_CHECKING:
-    from etcdtui.ops.engine.plan import Plan
+lazy from etcdtui.ops.engine.plan import Plan
 
 OUTCOMES = {
     exit_codes.DONE: "unchanged",

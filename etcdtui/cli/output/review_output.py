@@ -1,7 +1,5 @@
 """Formats the review of a plan for the command line."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from enum import IntEnum, auto
 

@@ -1,7 +1,5 @@
 """Prints tables: in etcdctl's frame for a pipe or a chosen format, and fitted to a terminal otherwise."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections.abc import Iterable, Sequence

@@ -1,7 +1,5 @@
 """Presents the verdict as a list of problems, a next step and an exit code."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from etcdtui import exit_codes
@@ -11,6 +9,8 @@ from etcdtui.model.state.availability import Absence, is_spare, reason_of
 from etcdtui.model.state.quorum import cut_off, views
 from etcdtui.model.text import sanitize
 from etcdtui.model.verdict import judge
+lazy from etcdtui.model.findings import explained_verdict
+lazy from etcdtui.model.findings.consistency import identity, revisions
 
 
 def problems(state: ClusterState) -> list[str]:
@@ -53,16 +53,11 @@ def _inconsistencies(state: ClusterState) -> list[str]:
     has_clone = any(row.reading.route is Route.CLONE for row in state.rows)
     if are_members and not has_clone and not state.revision_gaps:
         return []
-    # Importing the health checks takes longer than polling a cluster.
-    from etcdtui.model.findings.consistency import identity, revisions
-
     return [f.message for check in (identity, revisions) for f in check(state) if f.is_problem]
 
 
 def next_step(state: ClusterState, target: Sequence[str]) -> str:
     """Return the verdict's manual steps. `target` has the cluster's arguments."""
-    from etcdtui.model.findings import explained_verdict
-
     return sentence_of(explained_verdict(state).next_step.manual, target)
 
 

@@ -1,7 +1,5 @@
 """The arguments of actions: each action is a command, and each field of its form an argument."""
 
-from __future__ import annotations
-
 import argparse
 import getpass
 import re

@@ -1,7 +1,5 @@
 """The argument parser class, and arguments that several commands share."""
 
-from __future__ import annotations
-
 import argparse
 import re
 from collections.abc import Callable, Sequence
@@ -21,6 +19,8 @@ from etcdtui.config import profiles
 from etcdtui.errors import UsageError
 from etcdtui.model.text import as_sentence
 from etcdtui.renamed import current_name_of
+lazy from etcdtui.cli.consent import parse_checks
+lazy from etcdtui.config.yaml_tree import did_you_mean
 
 Subparsers = Any
 """Alias for argparse's subparsers type, which is private."""
@@ -94,8 +94,6 @@ class Parser(argparse.ArgumentParser):
     def _check_value(self, action: argparse.Action, value: Any) -> None:
         """For an unknown command, suggest a similar one instead of listing all commands."""
         if isinstance(action, argparse._SubParsersAction) and value not in action.choices:
-            from etcdtui.config.yaml_tree import did_you_mean
-
             near = did_you_mean(value, action.choices, lists_all=False)
             flag = "--help-all" if self.prog == "etcdtui" else "--help"
             raise UsageError(f"unknown command {value!r}{near}", f"{self.prog} {flag}")
@@ -210,8 +208,6 @@ def span(text: str) -> float:
 
 
 def _checks(text: str) -> list[str]:
-    from etcdtui.cli.consent import parse_checks
-
     return parse_checks(text)
 
 

@@ -1,7 +1,5 @@
 """Finds the command line that was meant. It is only shown, because a guess must not change a cluster."""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import io
@@ -19,6 +17,7 @@ from etcdtui.errors import ConfigError, EtcdtuiError, UsageError
 from etcdtui.model.redaction import MASK
 from etcdtui.model.text import sanitize
 from etcdtui.user_files import user_path
+lazy from etcdtui.ops.shared.backups.snapshots import listed_locations
 
 _YES = ("-y", "--yes")
 _PASSWORD_FLAGS = ("--password", "--new-user-password")
@@ -90,8 +89,6 @@ def snapshot_correction(words: Sequence[str]) -> UsageError | None:
     missing = [name for name in names if not os.path.lexists(name)]
     if not missing or "save" in words[:2]:
         return None
-    from etcdtui.ops.shared.backups.snapshots import listed_locations
-
     config = _config(words)
     for profile in all_profiles(config):
         candidates = (user_path(location) / missing[0] for location in listed_locations(profile))

@@ -1,11 +1,10 @@
 """The help texts: an overview of one screen, all commands by subject, and examples for each command."""
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Iterator, Mapping
 
 from etcdtui.model.text import as_sentence
+lazy from etcdtui.ops.registry import ACTIONS
 
 SUBJECTS: Mapping[str, str] = {
     "console": "launch demo browse",
@@ -83,9 +82,6 @@ class AllCommands(argparse.Action):
 
 
 def sections() -> dict[str, list[str]]:
-    # Imported here, because importing all actions is slow.
-    from etcdtui.ops.registry import ACTIONS
-
     actions: dict[str, list[str]] = {subject: [] for subject in SUBJECTS}
     for action in ACTIONS:
         if action.examples:

@@ -1,7 +1,5 @@
 """The commands and their arguments. The arguments of actions are in `action_arguments`."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 
@@ -29,6 +27,10 @@ from etcdtui.cli.parsing.help import AllCommands
 from etcdtui.cli.version import version_line
 from etcdtui.config import profiles
 from etcdtui.renamed import current_name_of
+lazy from etcdtui.cli.commands.undelete import add_commands
+lazy from etcdtui.cli.parsing.action_arguments import add_action, add_actions
+lazy from etcdtui.ops.actions.certs.actions import RENEW, RENEW_KUBEADM, ROTATE_CA
+lazy from etcdtui.ops.actions.settings.set_unset import SET, UNSET
 
 EPILOG = """\
 Exit codes: 0 healthy or done, 1 unhealthy or failed, 2 invalid usage or configuration,
@@ -248,15 +250,10 @@ def _diagnose(commands: Subparsers) -> None:
 
 
 def _actions(commands: Subparsers, only: str | None = None) -> list[Parser]:
-    from etcdtui.cli.parsing.action_arguments import add_actions
-
     return add_actions(commands, only)
 
 
 def _certs(commands: Subparsers) -> None:
-    from etcdtui.cli.parsing.action_arguments import add_action
-    from etcdtui.ops.actions.certs.actions import RENEW, RENEW_KUBEADM, ROTATE_CA
-
     certs = add_command(commands, "certs", "list or renew the certificates, or rotate their CA")
     certs.examples = ("certs prod",)
     certs.default_verb = "list"
@@ -380,9 +377,6 @@ def _snapshots(commands: Subparsers) -> None:
 
 
 def _settings(commands: Subparsers) -> None:
-    from etcdtui.cli.parsing.action_arguments import add_action
-    from etcdtui.ops.actions.settings.set_unset import SET, UNSET
-
     settings = add_command(commands, "settings", "show or change etcd's settings on all members")
     settings.examples = ("settings prod",)
     verbs = settings.add_subparsers(dest="verb", metavar="show|set|unset", required=True)
@@ -399,8 +393,6 @@ def _settings(commands: Subparsers) -> None:
 
 
 def _undelete(commands: Subparsers) -> None:
-    from etcdtui.cli.commands.undelete import add_commands
-
     add_commands(commands)
 
 

@@ -16,8 +16,6 @@ about 0.2 s of imports per command, but two clients differ in the certificates t
 they handle GOAWAY.
 """
 
-from __future__ import annotations
-
 import os
 
 from etcdtui.deferred_imports import deferred_imports

@@ -1,7 +1,5 @@
 """The gRPC connection to one endpoint: channel options, TLS, auth tokens and deadlines."""
 
-from __future__ import annotations
-
 import ssl
 import threading
 import time
@@ -23,6 +21,7 @@ from etcdtui.etcd.errors import NOT_LOGGED_IN, explain, is_auth_not_enabled, is_
 from etcdtui.etcd.rpc.disconnects import Disconnects
 from etcdtui.etcd.rpc.tls import Relay, is_unix, needs_relay, server_name
 from etcdtui.etcd.sockets import IoTasks
+lazy from etcdtui.etcd.own_errors import ABANDONED, record_error
 
 _LOG = logger("etcd")
 MAX_RESPONSE_BYTES = 64 << 20
@@ -253,8 +252,6 @@ class GrpcConnection:
     def _record(self, method: str, code: str | None) -> None:
         """Log an error or a login. The code is None if etcdtui has not waited for the response."""
         if code != "OK" or method == "Authenticate":
-            from etcdtui.etcd.own_errors import ABANDONED, record_error
-
             record_error(self.target, method, code or ABANDONED)
 
     def answered_calls(self) -> Counter[tuple[str, str]]:

@@ -5,8 +5,6 @@ permission, quorum or leader, and it does not delay etcd's shutdown. See
 docs/decisions/0003-idle-connection.md.
 """
 
-from __future__ import annotations
-
 import selectors
 import socket
 import ssl

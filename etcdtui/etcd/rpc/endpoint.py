@@ -1,11 +1,10 @@
 """Implements `etcdtui.etcd.api.EtcdWriter` for one endpoint with gRPC."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 from ssl import SSLSocket
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
+lazy from http.client import HTTPException
 
 from etcd3 import etcdrpc
 
@@ -30,9 +29,13 @@ from etcdtui.etcd.values import (
 )
 from etcdtui.model.cluster import Alarm, EndpointStatus, Member
 from etcdtui.model.text import sanitize, si_bytes
-
-if TYPE_CHECKING:
-    from etcdtui.etcd.rpc.metrics import MetricsConnection
+lazy from etcdtui.etcd.rpc.metrics import (
+    MetricsConnection,
+    describe_error,
+    read_v2_values,
+    request,
+    status_without_leader,
+)
 
 READS = {
     "Range": "KV/Range",
@@ -122,8 +125,6 @@ class Endpoint:
         """
 
         def from_metrics() -> EndpointStatus | None:
-            from etcdtui.etcd.rpc.metrics import status_without_leader
-
             return status_without_leader(self.target, timeout / 2, self._grpc.tasks)
 
         response = self._grpc.call("Status", READS["Status"], {}, timeout, fallback=from_metrics)
@@ -216,10 +217,6 @@ class Endpoint:
 
     def metrics(self, timeout: float) -> MetricsResponse:
         """Read /metrics, which needs no etcd user. Not thread-safe."""
-        from http.client import HTTPException
-
-        from etcdtui.etcd.rpc.metrics import MetricsConnection, describe_error
-
         target = self.target.for_metrics()
         if self._metrics is None or self._metrics.target != target:
             if self._metrics is not None:
@@ -234,13 +231,9 @@ class Endpoint:
         return tuple(sorted(self.v2_values("/", timeout)))
 
     def v2_values(self, directory: str, timeout: float) -> dict[str, str]:
-        from etcdtui.etcd.rpc.metrics import read_v2_values
-
         return read_v2_values(self.target, self._grpc.tasks, directory, timeout)
 
     def http_request(self, path: str, body: bytes | None, timeout: float) -> tuple[int, str]:
-        from etcdtui.etcd.rpc.metrics import request
-
         status, text = request(self.target, self._grpc.tasks, path, body, timeout)
         # The gateway passes the read on as a gRPC request, which etcd counts.
         if path.endswith("/kv/range") and (code := re.search(r'"code": ?(3|7)\b', text)):  # text of etcd

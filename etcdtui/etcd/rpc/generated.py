@@ -6,8 +6,6 @@ module builds the message classes from them. `ADDED` lists the fields and messag
 ``api/etcdserverpb/rpc.proto`` gained between 3.3 and 3.6.14.
 """
 
-from __future__ import annotations
-
 import ast
 import functools
 import re
@@ -18,6 +16,10 @@ from importlib.machinery import ModuleSpec
 from pathlib import Path
 from types import ModuleType
 from typing import Any
+
+lazy from google.protobuf.descriptor_pb2 import FileDescriptorProto
+lazy from google.protobuf.descriptor_pool import DescriptorPool
+lazy from google.protobuf.internal import builder
 
 _PACKAGE = "etcd3.etcdrpc."
 _API = "etcdserverpb"
@@ -56,8 +58,6 @@ class GeneratedCode:
     @functools.cached_property
     def _pool(self) -> Any:
         """A private pool, because other libraries also register a ``kv.proto`` or ``rpc.proto``."""
-        from google.protobuf.descriptor_pool import DescriptorPool
-
         return DescriptorPool()
 
     def find_spec(
@@ -75,8 +75,6 @@ class GeneratedCode:
 
     def exec_module(self, module: ModuleType) -> None:
         """Fill a module with its messages and enums."""
-        from google.protobuf.internal import builder
-
         source = Path(str(module.__spec__ and module.__spec__.origin)).read_text(encoding="utf-8")
         for name in re.findall(r"^from etcd3\.etcdrpc import (\w+)", source, re.MULTILINE):
             import_module(_PACKAGE + name)
@@ -90,8 +88,6 @@ class GeneratedCode:
 
     def _add(self, serialized: bytes) -> Any:
         """Add a file to the pool; return its descriptor."""
-        from google.protobuf.descriptor_pb2 import FileDescriptorProto
-
         file = FileDescriptorProto.FromString(serialized)
         if file.package == _API:
             _extend(file)

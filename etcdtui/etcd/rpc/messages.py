@@ -1,7 +1,5 @@
 """Converts etcd's protobuf messages to etcdtui's value types."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Any, overload
 

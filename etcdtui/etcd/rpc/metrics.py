@@ -4,8 +4,6 @@ The metrics replace Status if needed. With authentication enabled, Status needs 
 needs quorum. /metrics needs neither, so it still works on a member that has lost its peers.
 """
 
-from __future__ import annotations
-
 import contextlib
 import io
 import re

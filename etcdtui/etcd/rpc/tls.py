@@ -3,8 +3,6 @@
 See docs/decisions/0008-tls-relay.md.
 """
 
-from __future__ import annotations
-
 import base64
 import re
 import socket

@@ -4,8 +4,6 @@ etcd waits for open streams when it shuts down, so they are cancelled as soon as
 (see `etcdtui.etcd.rpc.disconnects`).
 """
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Iterator
 from typing import Any

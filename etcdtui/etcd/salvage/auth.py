@@ -3,10 +3,10 @@
 etcd checks permissions when it applies an entry, so the WAL also holds the writes that were denied.
 """
 
-from __future__ import annotations
-
 import base64
 from typing import Any
+
+lazy import bcrypt
 
 from etcdtui.etcd.salvage.store import SalvageStore, repeated
 from etcdtui.model.wire import decode, encode
@@ -146,6 +146,4 @@ def _password_hash(password: bytes, hashed: bytes) -> bytes:
     """Return the bcrypt hash of a password. etcd 3.4 writes the password itself to the WAL."""
     if hashed:
         return base64.b64decode(hashed)
-    import bcrypt
-
     return bcrypt.hashpw(password[:72], bcrypt.gensalt(_BCRYPT_COST, b"2a"))

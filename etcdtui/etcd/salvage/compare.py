@@ -1,7 +1,5 @@
 """Compares a database with the result of replaying its whole WAL."""
 
-from __future__ import annotations
-
 from enum import Enum, auto
 from itertools import zip_longest
 

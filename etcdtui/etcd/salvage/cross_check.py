@@ -4,8 +4,6 @@ Such a WAL cannot be replayed, and it also has requests that etcd rejected. So t
 contradictions. They never change the database.
 """
 
-from __future__ import annotations
-
 import zlib
 from collections.abc import Iterator
 

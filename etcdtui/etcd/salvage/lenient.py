@@ -4,8 +4,6 @@ Unchanged, a compare-and-swap on a lost revision would fail, and so would every 
 adapted requests are a guess, so they are only used for results that are reported as incomplete.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 
 from etcdtui.debug_log import suppress

@@ -4,8 +4,6 @@ bbolt has no checksums, but its pages are redundant: the data of the elements fo
 a gap, and the rest of the page is zeros. So the offsets confirm the count and the sizes, and the reverse.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import struct

@@ -1,7 +1,5 @@
 """Decides which of several members has the newest raft log."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Loads the readable records of a database into a `SalvageStore`, and notes which revisions are missing."""
 
-from __future__ import annotations
-
 import heapq
 from bisect import bisect_left
 from collections.abc import Callable, Iterable

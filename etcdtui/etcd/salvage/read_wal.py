@@ -1,7 +1,5 @@
 """Loads every raft entry with a valid checksum from the WAL, skipping damaged parts."""
 
-from __future__ import annotations
-
 import itertools
 import os
 import re

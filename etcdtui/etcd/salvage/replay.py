@@ -3,8 +3,6 @@
 It also finds the requests whose outcome differs between etcd versions.
 """
 
-from __future__ import annotations
-
 import operator
 from collections.abc import Iterable, Iterator
 from typing import Any

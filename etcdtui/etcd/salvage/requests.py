@@ -1,7 +1,5 @@
 """Decodes the requests in raft entries (api/etcdserverpb/raft_internal.proto)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -4,8 +4,6 @@ The ``consistent_index`` of the database says where the WAL continues it. Entrie
 used for a database that is damaged.
 """
 
-from __future__ import annotations
-
 import contextlib
 import fcntl
 import itertools

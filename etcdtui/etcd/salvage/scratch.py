@@ -5,8 +5,6 @@ voter, so it never leads: no lease or v2 key expires, and nothing else is writte
 member, so etcd flushes its files and exits without a signal.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace

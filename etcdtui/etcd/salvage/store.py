@@ -1,7 +1,5 @@
 """etcd's buckets in a temporary SQLite file, so that memory does not grow with the database."""
 
-from __future__ import annotations
-
 import sqlite3
 import struct
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """Recovers the keys of etcd's v2 API. They are only in the ``.snap`` files and the WAL."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import tempfile

@@ -1,7 +1,5 @@
 """Reads the users and roles in a database. They have no history, only one counter for all their changes."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterator
 from typing import NamedTuple

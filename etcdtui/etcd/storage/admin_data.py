@@ -1,7 +1,5 @@
 """Reads the alarms and users in a snapshot, which a restore brings back together with the keys."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 from typing import NamedTuple

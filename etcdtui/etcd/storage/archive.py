@@ -3,8 +3,6 @@
 `tarfile` trusts the size of every header, and stores all entries. So it only parses the wanted entries.
 """
 
-from __future__ import annotations
-
 import bz2
 import gzip
 import io

@@ -1,7 +1,5 @@
 """Reads etcd's database file, a B+ tree of pages (go.etcd.io/bbolt), in a data directory or a snapshot."""
 
-from __future__ import annotations
-
 import errno
 import math
 import os

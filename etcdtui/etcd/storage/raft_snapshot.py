@@ -3,8 +3,6 @@
 The store is a tree in JSON. ``/0`` holds the members, ``/1`` the keys of the v2 API, and ``/2`` its users.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 from itertools import islice

@@ -7,8 +7,6 @@ If only one prefix is wanted, only its keys are indexed. The names of the others
 blocks, which is much faster. They are indexed when they are asked for, such as the namespace of an object.
 """
 
-from __future__ import annotations
-
 import fcntl
 import sqlite3
 import struct

@@ -8,8 +8,6 @@ in a page counts until the walk from the meta page has reached that page. The wa
 which the SHA-256 does not: a snapshot of a corrupt database has a valid checksum.
 """
 
-from __future__ import annotations
-
 import struct
 from array import array
 from collections.abc import Callable, Iterator, Sequence

@@ -3,8 +3,6 @@
 A WAL file is a sequence of frames. Each frame has an 8-byte length, a protobuf record and padding.
 """
 
-from __future__ import annotations
-
 import functools
 import re
 import struct

@@ -3,8 +3,6 @@
 The configuration parser, the wizard and the reference in ``docs/bootstrap.md`` are generated from it.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import functools
 import typing

@@ -1,7 +1,5 @@
 """The bootstrap plan for a new cluster, and its validation."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping

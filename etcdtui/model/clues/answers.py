@@ -1,7 +1,5 @@
 """Unexpected responses: to etcdtui's own probes, and to the requests of applications."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Collection, Iterator

@@ -1,7 +1,5 @@
 """The differences between a member's last starts, and between the settings of the members."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from etcdtui.model.clues.clue import Clue, ClueKind, StartChange

@@ -1,7 +1,5 @@
 """One line of evidence."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from enum import StrEnum
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """The warnings in the members' logs and the events of their pods that no finding explains."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Sequence
 

@@ -1,7 +1,5 @@
 """Collects the evidence of a diagnosis, and orders it."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace

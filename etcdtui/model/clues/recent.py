@@ -1,7 +1,5 @@
 """The elections and restarts of the last hour that etcdtui has not caused: from logs, or else metrics."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from etcdtui.model.clues.changes import RECENT_PERIOD, last_change

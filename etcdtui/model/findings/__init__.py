@@ -4,8 +4,6 @@ A check yields a finding for each problem, an OK finding if it passed, or `base.
 data. Checks that need more than the polled state are listed in `etcdtui.runtime.diagnosis.sources`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
 from functools import lru_cache

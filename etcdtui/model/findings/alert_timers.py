@@ -1,7 +1,5 @@
 """Holds back each alert until its problem has lasted for the duration of its rule."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 

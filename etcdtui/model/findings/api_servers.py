@@ -1,7 +1,5 @@
 """Reports the readiness of the Kubernetes API servers on the members' hosts."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

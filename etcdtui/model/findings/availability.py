@@ -1,7 +1,5 @@
 """Checks of availability: leader, quorum, members, learners and nodes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial

@@ -1,7 +1,5 @@
 """Constructors for findings, shared by all checks."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from functools import partial, wraps

@@ -1,7 +1,5 @@
 """Reports the problems of certificates, from `ClusterFacts.certificates`."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator, Sequence
 

@@ -1,7 +1,5 @@
 """The stable codes of findings. docs/findings.md lists them."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 

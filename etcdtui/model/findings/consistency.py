@@ -1,7 +1,5 @@
 """Checks that compare the members with each other: identity, membership, data and raft indexes."""
 
-from __future__ import annotations
-
 import shlex
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping

@@ -1,7 +1,5 @@
 """Reports lost data of a cluster or a member."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Checks of etcdtui's own environment: permissions, restore tools and alert targets."""
 
-from __future__ import annotations
-
 from etcdtui.model.findings.base import critical, observing, ok, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding

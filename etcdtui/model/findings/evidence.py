@@ -1,7 +1,5 @@
 """The place of the evidence among the findings. `etcdtui.model.clues` collects it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from etcdtui.model.findings.base import ok

@@ -1,7 +1,5 @@
 """The fate of a failing member, such as an exit or a kill, and the problems that can explain it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from enum import Flag, auto

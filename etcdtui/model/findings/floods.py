@@ -1,7 +1,5 @@
 """Checks for a key prefix that dominates the stored data or the writes."""
 
-from __future__ import annotations
-
 import shlex
 from collections import Counter
 from collections.abc import Iterator

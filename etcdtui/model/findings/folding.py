@@ -1,7 +1,5 @@
 """Folds problems under the problems that explain them, so that each cause has one fix."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple

@@ -4,8 +4,6 @@ Sources: ``api/v3rpc/rpctypes/error.go`` and ``server/etcdserver/api/v3rpc/util.
 and 3.7.4. Each error of ``error.go`` has a row in `REASONS` or `NEVER_COUNTED`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from functools import partial
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Checks for drift between the members and the units, processes and data on their hosts."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import NamedTuple

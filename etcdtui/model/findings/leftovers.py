@@ -1,9 +1,6 @@
 """Reports the leftovers that will block a start or a rollout."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from etcdtui.model import leftovers as kinds
 from etcdtui.model.cluster import ClusterState
@@ -13,9 +10,7 @@ from etcdtui.model.findings.mounts import storage_of
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.state.events import Severity
 from etcdtui.suggestions import Command
-
-if TYPE_CHECKING:
-    from etcdtui.model.kubernetes.statefulset import StatefulSet
+lazy from etcdtui.model.kubernetes.statefulset import StatefulSet
 
 _LIST = run("see", Command("cleanup"))
 LIST_ARCHIVES = run("look for old archives of etcdtui with", Command("cleanup"))

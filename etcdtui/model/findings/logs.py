@@ -1,7 +1,5 @@
 """Findings in the log of a member: the reason why it does not start, and repeated errors of the last hour."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple

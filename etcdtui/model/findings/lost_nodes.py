@@ -1,9 +1,6 @@
 """Reports pods whose Kubernetes node is not Ready, and how to do without that node."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings.base import critical, warning
@@ -13,9 +10,7 @@ from etcdtui.model.next_step import Missing, NextStep, to_regain_member
 from etcdtui.model.state.availability import Absence
 from etcdtui.model.text import sanitize
 from etcdtui.model.verdict import judge
-
-if TYPE_CHECKING:
-    from etcdtui.model.kubernetes.statefulset import StatefulSet
+lazy from etcdtui.model.kubernetes.statefulset import StatefulSet
 
 _CAUSE = (
     "The machine is off, or its kubelet is stopped or cut off. In the last two cases, etcd may still run."

@@ -3,8 +3,6 @@
 The thresholds come from etcd's own alerts (``contrib/mixin``).
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator, Sequence
 
@@ -20,6 +18,7 @@ from etcdtui.model.monitoring.measures import (
     Measures,
 )
 from etcdtui.model.text import count_are, duration, plural, sanitize, si_bytes
+lazy from etcdtui.model.findings.requests import judge_requests, merge_members
 
 MAX_AGE = 30.0
 """Seconds after which measurements are ignored."""
@@ -47,9 +46,6 @@ SPEED_UP_DISK = "stop other workloads on its data disk, or move its data to a fa
 
 
 def _of_members(state: ClusterState, measured: Sequence[tuple[EndpointRow, Measures]]) -> Iterator[Finding]:
-    # `status` reads no metrics, and does not wait for the tables of gRPC methods and errors.
-    from etcdtui.model.findings.requests import judge_requests, merge_members
-
     checks = (*_CHECKS, judge_requests)
     return merge_members(
         finding for row, stats in measured for check in checks for finding in check(state, row, stats)

@@ -1,7 +1,5 @@
 """Reports data disks that are not mounted. Their members look as if they had lost their data."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 
 from etcdtui.model.cluster import ClusterState, EndpointRow

@@ -1,7 +1,5 @@
 """The remarks on findings that are no cause: a risk, an effect, or a repair that would do harm."""
 
-from __future__ import annotations
-
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding
 from etcdtui.model.state.events import Severity

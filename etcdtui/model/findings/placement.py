@@ -1,7 +1,5 @@
 """Checks the number of voters, and whether the loss of one machine would cost the quorum."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 
 from etcdtui.model.cluster import ClusterState, EndpointRow

@@ -5,8 +5,6 @@ the CRI servers of containerd 2.1.4 and CRI-O 1.34.0, and from cri-api 0.36.3. T
 POSIX shell, and 128 plus the number of a signal on Linux.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from enum import Enum, auto

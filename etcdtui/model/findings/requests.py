@@ -4,8 +4,6 @@ Each check takes the shortest period of `Measures.traffic` that has enough evide
 The shortest period of all says whether the problem still goes on.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 

@@ -1,7 +1,5 @@
 """Decides which findings are alerts, and whether a problem is seen to be gone or only out of sight."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 The functions that find problems are listed in `_CHECKS` of this package and in `causes.detectors`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, field, replace
 from enum import Flag, auto

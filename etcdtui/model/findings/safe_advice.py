@@ -3,8 +3,6 @@
 The plan's preconditions are not enough, because a finding's manual instruction is shown when they refuse.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 

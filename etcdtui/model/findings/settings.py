@@ -1,7 +1,5 @@
 """Checks the effective settings: differences between members, values that prevent a start, and compaction."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterator, Mapping
 from functools import partial

@@ -1,7 +1,5 @@
 """Recognizes why a member does not start or join, from the message with which its etcd failed."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 

@@ -4,8 +4,6 @@ The rows for settings and membership cover every error of etcd's flag parser, ``
 ``config.ServerConfig`` and its bootstrap. A test compares them with etcd's sources and binaries.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, replace
 

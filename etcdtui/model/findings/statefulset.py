@@ -1,7 +1,5 @@
 """Drift findings: mismatches between replicas, pods, PVCs and members, each with a safe remedy."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Checks of storage: disk space, alarms, database size and scheduled snapshots."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from functools import partial
 

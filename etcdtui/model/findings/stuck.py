@@ -1,7 +1,5 @@
 """Checks of a member that runs but is blocked."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus

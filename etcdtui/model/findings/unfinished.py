@@ -1,7 +1,5 @@
 """Reports an unfinished operation, whose traces look like faults."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from etcdtui.model.cluster import ClusterState, EndpointRow

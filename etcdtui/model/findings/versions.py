@@ -1,7 +1,5 @@
 """Checks of the etcd versions: skew, an unfinished downgrade and known issues."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 

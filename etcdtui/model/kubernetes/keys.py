@@ -4,8 +4,6 @@ A key is ``/registry/RESOURCE/NAMESPACE/NAME``. Cluster-scoped objects have no n
 have their API group before the resource. The flag ``--etcd-prefix`` replaces the root ``/registry/``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

@@ -5,8 +5,6 @@ resource is JSON or CBOR. ``schema.txt`` has the field names of every built-in k
 (`tests/support/kubernetes_schema.py` generates it). A field that is not in the schema appears by its number.
 """
 
-from __future__ import annotations
-
 import base64
 import json
 import re

@@ -1,7 +1,5 @@
 """Kubernetes' own account of a StatefulSet's pods, which a diagnosis reads. All text is untrusted."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple

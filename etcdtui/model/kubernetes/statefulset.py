@@ -1,7 +1,5 @@
 """Plain facts about a StatefulSet, its pods, PVCs and PodDisruptionBudgets. Times are Unix seconds."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ Sources: ``/metrics`` of etcd 3.4.23, 3.5.36, 3.6.17 and 3.7.4, and ``server/etc
 3.7. The causes of a code are in `etcdtui.model.findings.grpc_causes`.
 """
 
-from __future__ import annotations
-
 from enum import Enum, auto
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Parses log lines from etcd 3.4 and newer."""
 
-from __future__ import annotations
-
 import json
 import re
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """A member's performance figures for the last minute and the last 15 minutes, computed from its metrics."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 

@@ -4,8 +4,6 @@ Only about 100 of the 1,700 lines are needed, and a general parser takes 60 time
 this module has its own. etcd sorts the families by name, so one pass finds them all.
 """
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence

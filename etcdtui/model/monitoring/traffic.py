@@ -1,7 +1,5 @@
 """The gRPC requests of one member in a period, and the things that its clients hold."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from enum import StrEnum

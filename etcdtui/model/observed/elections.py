@@ -1,7 +1,5 @@
 """The leaders that members have logged, and the periods in which etcdtui itself has caused restarts."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 

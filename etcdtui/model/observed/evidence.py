@@ -1,7 +1,5 @@
 """The facts that a diagnosis collects on the nodes. All text is untrusted, and times are Unix seconds."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Facts that a status poll does not contain: the certificates and the settings of the members."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """The mounts that a host declares for etcd's directories, but lacks. All text is untrusted."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The layers of the path between two members, and the matrix of all paths."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from enum import StrEnum
 from typing import NamedTuple

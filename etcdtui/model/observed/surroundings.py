@@ -1,7 +1,5 @@
 """The surroundings of an etcd process: variables, limits, file systems and the kernel's messages."""
 
-from __future__ import annotations
-
 import ipaddress
 import re
 from collections.abc import Mapping

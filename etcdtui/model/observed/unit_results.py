@@ -4,8 +4,6 @@ The results are the values of ``$SERVICE_RESULT`` in systemd.exec(5), and the lo
 ``systemctl --state=help``. Both lists and the quoted lines are from systemd 252.
 """
 
-from __future__ import annotations
-
 from enum import Flag, auto
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Preconditions of upgrades and downgrades, from etcd's upgrade guides."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from etcdtui.model.cluster import ClusterState

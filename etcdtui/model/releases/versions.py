@@ -1,7 +1,5 @@
 """Parses and compares etcd versions, and lists their known issues."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Reads and edits the flags in etcd's argument list."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

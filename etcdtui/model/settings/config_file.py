@@ -1,7 +1,5 @@
 """Reads and edits etcd's config file. Like etcd, accepts YAML (with anchors and tabs) and JSON."""
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 import json
@@ -14,6 +12,7 @@ import yaml
 
 from etcdtui.model.settings.setting import FILE_KEYS, Setting
 from etcdtui.model.settings.tls import flatten_tls
+lazy from etcdtui.model.settings.etcd_config import as_yaml
 
 MAX_YAML_LENGTH = 512 << 10
 """Limit in characters. YAML parses 100 times slower than JSON, and configuration files are small."""
@@ -165,8 +164,6 @@ def regenerate_config(text: str, changes: Mapping[str, object]) -> str:
     settings = _apply_changes(text, changes)
     if text.lstrip().startswith("{"):
         return json.dumps(settings, indent=2) + "\n"
-    from etcdtui.model.settings.etcd_config import as_yaml
-
     return as_yaml(settings)
 
 

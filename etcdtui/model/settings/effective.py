@@ -1,7 +1,5 @@
 """Resolves etcd's effective settings from flags, variables and a configuration file, and validates them."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence

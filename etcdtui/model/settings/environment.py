@@ -1,7 +1,5 @@
 """Reads etcd's environment variables and systemd's environment files."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 

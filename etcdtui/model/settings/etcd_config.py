@@ -1,7 +1,5 @@
 """Generates the etcd settings for a new cluster's members, as a configuration file or as flags."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import re

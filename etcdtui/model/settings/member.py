@@ -1,7 +1,5 @@
 """The settings of one member, and the problems that they would cause."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """Reads settings as people type them, or paste them from a manual, a unit, a manifest or a file."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

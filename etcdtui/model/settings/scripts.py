@@ -1,7 +1,5 @@
 """Finds and edits settings in start scripts, without evaluating the scripts."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """Separates the secrets from etcd's command line and variables."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple

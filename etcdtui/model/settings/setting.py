@@ -1,7 +1,5 @@
 """One setting of etcd, and the spellings of its name."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 

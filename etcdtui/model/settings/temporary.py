@@ -1,7 +1,5 @@
 """The command line of every temporary etcd: hidden from clients and peers, with the limits of its node."""
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

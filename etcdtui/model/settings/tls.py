@@ -1,7 +1,5 @@
 """The TLS settings of etcd 3.4 to 3.7, by flag name. Source: etcd's ``server/embed/config.go``."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 KEY_OF = {

@@ -1,7 +1,5 @@
 """Derives the settings of a trial start: a node's own settings, isolated from its member and cluster."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 

@@ -1,7 +1,5 @@
 """The form that etcd demands of the URLs in its settings (``types.NewURLs``)."""
 
-from __future__ import annotations
-
 import re
 
 _SCHEME = re.compile(r"(?i)https?://")

@@ -1,7 +1,5 @@
 """The settings that etcdtui can change: their types, and the checks of new values and their combinations."""
 
-from __future__ import annotations
-
 import difflib
 import re
 from collections.abc import Container, Iterator

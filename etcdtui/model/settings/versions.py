@@ -1,7 +1,5 @@
 """Finds etcd settings that a target version would reject or ignore."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 
 from etcdtui.model.releases.versions import Version, range_of

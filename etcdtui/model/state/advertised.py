@@ -1,7 +1,5 @@
 """Handles members that advertise a loopback client URL, which is etcd's default."""
 
-from __future__ import annotations
-
 import ipaddress
 from collections.abc import Iterable, Mapping
 from urllib.parse import urlsplit

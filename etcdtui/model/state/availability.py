@@ -1,7 +1,5 @@
 """The observed availability of a cluster and of each member. `etcdtui.model.verdict` builds on it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from enum import Enum, auto
 

@@ -3,8 +3,6 @@
 Plans refuse changes with these rules, the diagnosis reports them, and `allow-api-servers` repairs them.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Dependents: the known clients of a member, each with a readiness check."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import StrEnum
 

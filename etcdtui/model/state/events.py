@@ -1,7 +1,5 @@
 """Derives the timeline's events from the differences between two cluster states."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import StrEnum

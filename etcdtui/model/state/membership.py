@@ -10,8 +10,6 @@ one that has missed no poll and whose process is 5 s old. If that is wrong, etcd
 The IDs follow computeMemberId and genID in ``server/etcdserver/api/membership``, unchanged from 3.3 to 3.6.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass

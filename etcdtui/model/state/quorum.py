@@ -1,7 +1,5 @@
 """Quorum arithmetic: how many voters are healthy, how many more may fail, and the effect of a failure."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """Decides from a poll whether an operation has left anything half done."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from etcdtui.model.cluster import ClusterState, EndpointRow

@@ -1,7 +1,5 @@
 """The service that a cluster gives its clients, as a set of conditions: quorum, writes and each dependent."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import NamedTuple
 

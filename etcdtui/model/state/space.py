@@ -4,8 +4,6 @@ etcd compares the quota with the *allocated* size, not the size in use (``server
 ``Backend().Size()``). Compaction alone therefore never clears NOSPACE; the file must also shrink.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Joins members, nodes and poll results into the rows of the endpoint table."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 from urllib.parse import urlsplit

@@ -3,12 +3,12 @@
 Any account on a host may have written it. It only describes the operation: no path in it is ever opened.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import asdict, dataclass
+
+lazy import msgspec
 
 from etcdtui.model.formats import newer
 from etcdtui.model.text import sanitize
@@ -94,8 +94,6 @@ def parse_records(text: str | bytes) -> tuple[OperationRecord, ...]:
     """Parse untrusted text. Never raises."""
     if not text:
         return ()
-    import msgspec  # noqa: PLC0415  # Most polls find no record, and startup does not need it.
-
     try:
         stored = dict(read_json(text[:MAX_RECORD_BYTES]))
         local = {"is_own": False, "is_repaired": False}

@@ -1,7 +1,5 @@
 """The member metrics that are recorded over time and drawn as charts."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Presents the verdict and the findings as their effect on the cluster's clients."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The user's choice of columns and sort order for the endpoint table."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 

@@ -1,7 +1,5 @@
 """Groups findings for a reader: each cause once, with all its members. `diagnose` and the console show it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple

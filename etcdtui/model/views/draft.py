@@ -1,7 +1,5 @@
 """Converts a value to text for an editor and back, so that untouched bytes stay the same."""
 
-from __future__ import annotations
-
 import unicodedata
 
 from etcdtui.errors import UsageError

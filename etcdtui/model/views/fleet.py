@@ -1,7 +1,5 @@
 """The overview of many clusters: one line per cluster, with the most severe problems first."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import StrEnum

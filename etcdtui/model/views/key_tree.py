@@ -1,7 +1,5 @@
 """The key space as a tree of prefixes, with their children, sizes and writers."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Compares and merges lists of lines in bounded time."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections import Counter
 from collections.abc import Iterator, Sequence

@@ -5,8 +5,6 @@ their stored form and their JSON do too. The member's name is added for display,
 usually stays: a text may also mean it as an address.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field

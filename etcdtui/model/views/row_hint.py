@@ -1,7 +1,5 @@
 """Presents the verdict for one row: the step that it needs, or the effect of its failure."""
 
-from __future__ import annotations
-
 from etcdtui.model.cluster import ClusterState, EndpointRow, State
 from etcdtui.model.state.availability import Absence
 from etcdtui.model.state.quorum import after_losing, quorum_status, runs, views

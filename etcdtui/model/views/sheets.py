@@ -1,7 +1,5 @@
 """The cells of the endpoint table and of the member list, with their tones."""
 
-from __future__ import annotations
-
 from etcdtui.model.cluster import ClusterState, EndpointRow, State
 from etcdtui.model.views.tables import (
     MEMBER_TITLES,

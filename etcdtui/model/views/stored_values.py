@@ -1,7 +1,5 @@
 """Formats a stored value for display as a Kubernetes object, JSON, text or a hex dump."""
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

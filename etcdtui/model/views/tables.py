@@ -4,8 +4,6 @@ Source: ``etcdctl/ctlv3/command/printer.go``, makeEndpointStatusTable and makeMe
 (ten columns) and 3.6 (sixteen).
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Recognizes JSON and YAML in untrusted text, and indents JSON without changing its tokens."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """Moves members to new addresses: their settings, their certificates and the member list."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -53,6 +51,7 @@ from etcdtui.providers.capabilities import (
 from etcdtui.providers.offline.data_dir import largest
 from etcdtui.providers.parts.hosts import HostAccess
 from etcdtui.providers.settings.node_files import FileEdit
+lazy from etcdtui.ops.actions.certs.renew import changes_adding_names
 
 _PEER = "initial-advertise-peer-urls"
 _CLIENT = "advertise-client-urls"
@@ -189,9 +188,6 @@ def plan_change_address(request: Request) -> Plan:
     names = {
         name: list(dict.fromkeys((move.address, *move.listening.values()))) for name, move in moves.items()
     }
-    # Imported here, because cryptography loads slowly.
-    from etcdtui.ops.actions.certs.renew import changes_adding_names
-
     certificates = change_steps(request, changes_adding_names(request, names), Restart.NONE, tag="-names")
     if state.members_known and quorum_status(state).has_quorum:
         plan = _with_quorum(request, moves, node_changes, edits, has_more=bool(certificates))

@@ -1,7 +1,5 @@
 """The action that saves a snapshot to a directory or to object storage."""
 
-from __future__ import annotations
-
 from etcdtui.model.notes import Note, routine, task, warning
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.arguments.backups import SaveSnapshot, SaveToStore

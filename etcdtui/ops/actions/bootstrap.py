@@ -1,7 +1,5 @@
 """Bootstraps a cluster from its profile, and tears it down."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from fnmatch import fnmatchcase

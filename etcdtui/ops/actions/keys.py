@@ -4,8 +4,6 @@ The key browser creates these plans directly, without an action. Values may be s
 in memory and never written to the stored plan or the audit log.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator, Sequence
 from dataclasses import fields, replace

@@ -1,7 +1,5 @@
 """Actions for rolling restarts, upgrades, downgrades and leadership transfers."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Iterable
 from dataclasses import replace

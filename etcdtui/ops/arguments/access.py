@@ -3,8 +3,6 @@
 Passwords are not stored. The field ``secret_id`` is the ID of one in memory, from `executors.put_secret`.
 """
 
-from __future__ import annotations
-
 from msgspec import field
 
 from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs

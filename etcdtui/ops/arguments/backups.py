@@ -1,7 +1,5 @@
 """Steps and checks for snapshots, backups and undeleting keys."""
 
-from __future__ import annotations
-
 from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs, Trait
 
 

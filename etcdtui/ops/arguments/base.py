@@ -1,7 +1,5 @@
 """The base classes for the arguments of steps and checks, and the traits of verbs."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from enum import Flag, IntEnum, auto

@@ -1,7 +1,5 @@
 """Steps and checks for new clusters and new hosts."""
 
-from __future__ import annotations
-
 from msgspec import UNSET, UnsetType
 
 from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs

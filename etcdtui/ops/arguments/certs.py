@@ -1,7 +1,5 @@
 """Steps and checks for certificates."""
 
-from __future__ import annotations
-
 from msgspec import UNSET, Struct, UnsetType, field
 
 from etcdtui.ops.arguments.base import Arguments, CheckArgs, Lock, StepArgs, Trait

@@ -1,7 +1,5 @@
 """The steps that remove leftovers."""
 
-from __future__ import annotations
-
 from etcdtui.ops.arguments.base import Args, Arguments, StepArgs, Trait
 
 

@@ -1,7 +1,5 @@
 """Steps and checks for every plan: waiting, the cluster's identity and its dependents."""
 
-from __future__ import annotations
-
 from msgspec import Struct, field
 
 from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs, Trait

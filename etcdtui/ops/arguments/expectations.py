@@ -1,7 +1,5 @@
 """Checks for changes that others have made since a plan was reviewed."""
 
-from __future__ import annotations
-
 from etcdtui.ops.arguments.base import CheckArgs, Trait
 
 

@@ -1,7 +1,5 @@
 """Steps and checks for writing, deleting and purging keys."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from msgspec import field

@@ -1,7 +1,5 @@
 """The step and the check for revoking a lease."""
 
-from __future__ import annotations
-
 from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs, Trait
 
 

@@ -1,7 +1,5 @@
 """Steps and checks for compaction, defragmentation, alarms and comparisons."""
 
-from __future__ import annotations
-
 from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs, Trait
 
 PROBE = "/etcdtui/probe"

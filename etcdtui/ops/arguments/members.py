@@ -1,7 +1,5 @@
 """Steps and checks for membership changes."""
 
-from __future__ import annotations
-
 from typing import Literal, TypedDict
 
 from msgspec import UNSET, UnsetType

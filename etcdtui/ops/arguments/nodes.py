@@ -1,7 +1,5 @@
 """Steps and checks for starting and stopping nodes."""
 
-from __future__ import annotations
-
 from msgspec import UNSET, UnsetType
 
 from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs, Trait

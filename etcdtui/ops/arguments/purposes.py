@@ -4,8 +4,6 @@ They are not declared next to the planners, because a stored plan is also judged
 the poller, and the search for interrupted plans.
 """
 
-from __future__ import annotations
-
 from enum import Flag, auto
 
 

@@ -1,7 +1,5 @@
 """Steps and checks for restores, quorum recoveries, salvage and changes of addresses."""
 
-from __future__ import annotations
-
 from msgspec import field
 
 from etcdtui.ops.arguments.base import Args, CheckArgs, Lock, StepArgs, Trait

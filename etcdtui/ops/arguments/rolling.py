@@ -1,7 +1,5 @@
 """Steps and checks for rolling restarts and version changes."""
 
-from __future__ import annotations
-
 from msgspec import UNSET, UnsetType, field
 
 from etcdtui.ops.arguments.base import Arguments, CheckArgs, Lock, StepArgs, Trait

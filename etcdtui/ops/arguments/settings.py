@@ -1,7 +1,5 @@
 """Steps and checks for changes of settings and addresses."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Action definitions, their form fields, and the request from which an action builds its plan."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace

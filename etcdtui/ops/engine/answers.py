@@ -1,7 +1,5 @@
 """A check by its name and arguments, and the answer of a precondition."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ A rebuild goes back until its new data starts. Any other plan stops at the next 
 running node down.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The refusals that the operator has decided to waive."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """The record of the data that a restore or recovery was allowed to give up."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 
 from etcdtui.model.cluster import ClusterState

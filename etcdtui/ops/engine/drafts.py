@@ -1,7 +1,5 @@
 """Lets the console show a plan while its safety checks are still running."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextvars import ContextVar
 

@@ -3,8 +3,6 @@
 A verification is no such proof by itself: a node is stopped both before and after its data is archived.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import takewhile
 

@@ -5,8 +5,6 @@ failure it raises an `EtcdtuiError`, which must be `OutcomeUnknown` or `Deadline
 sent but its result was not observed.
 """
 
-from __future__ import annotations
-
 import secrets
 import threading
 import time

@@ -3,8 +3,6 @@
 Each node keeps its own step, so that its checks, its audit lines, its status and its undo stay separate.
 """
 
-from __future__ import annotations
-
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.ops.arguments.nodes import StartNode, StopNode

@@ -1,7 +1,5 @@
 """The `@guard` decorator of the released recipes, as an adapter to `Precondition`."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

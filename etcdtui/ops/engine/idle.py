@@ -5,8 +5,6 @@ snapshot, the member announces itself again. But etcd updates its applied index 
 refuses every proposal ("too many requests") while that index is 5000 entries behind.
 """
 
-from __future__ import annotations
-
 import time
 
 from etcdtui.debug_log import suppress

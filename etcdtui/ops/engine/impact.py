@@ -4,8 +4,6 @@ A planner can answer one with a note of its `Topic`. Otherwise the answer follow
 marks an answer that needs attention.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from etcdtui.model.cluster import ClusterState

@@ -1,7 +1,5 @@
 """Waits for a lost SSH connection or API server, so that a plan does not leave members stopped."""
 
-from __future__ import annotations
-
 import time
 from typing import Protocol
 

@@ -4,8 +4,6 @@ The lock survives a loss of quorum: leases do not expire without a leader, and a
 lease by its full TTL (``server/lease/lessor.go``, Promote).
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import time

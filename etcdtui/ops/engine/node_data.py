@@ -1,7 +1,5 @@
 """Reads which cluster and member the data of a stopped node belongs to."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from etcdtui.errors import OutcomeUnknown, ProviderError

@@ -4,8 +4,6 @@ A host's node name depends on the release, on the profile, and on whether etcd l
 may use the host's name in the profile, its address, or the name of its member.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

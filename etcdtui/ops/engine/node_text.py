@@ -1,7 +1,5 @@
 """Describes the state of a node in the results of checks."""
 
-from __future__ import annotations
-
 from etcdtui.model.cluster import Node
 from etcdtui.model.text import sanitize
 

@@ -4,8 +4,6 @@ To the runner and to scripts, both are refusals. A review states an intended out
 confirm it. If it looked like an error, routine work would teach operators to override errors.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from etcdtui.model.cluster import ClusterState

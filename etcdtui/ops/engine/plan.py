@@ -19,8 +19,6 @@ Stored plans and audit logs keep some terms that the code and the documentation 
 - ``data.salvage``: save the database of a stopped node as a snapshot
 """
 
-from __future__ import annotations
-
 import json
 import time
 from collections.abc import Iterable, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Records a running plan in the audit log and the plan store."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager

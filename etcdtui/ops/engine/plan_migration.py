@@ -4,8 +4,6 @@ A saved plan is planned again from its action, row and options. An interrupted p
 steps. `FORMAT` in `plan` and `store` changes whenever the fields change.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import asdict, replace

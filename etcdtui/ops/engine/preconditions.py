@@ -3,8 +3,6 @@
 `etcdtui.ops.preconditions` lists them all. Each is asked for the review, and again with the change lock held.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace

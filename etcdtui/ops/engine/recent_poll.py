@@ -1,7 +1,5 @@
 """Decides when a running plan uses its last poll again. On a remote cluster, each poll costs a round trip."""
 
-from __future__ import annotations
-
 import time
 
 from etcdtui.model.cluster import ClusterState, RunState

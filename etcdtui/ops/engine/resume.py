@@ -5,8 +5,6 @@ A step that was running when its console exited is repeated, unless the cluster 
 That is safe because every executor checks the cluster before it acts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 

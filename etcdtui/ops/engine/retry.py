@@ -1,7 +1,5 @@
 """Retries planning while a refusal has a temporary cause, such as a leader election."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 

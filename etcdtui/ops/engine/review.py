@@ -1,7 +1,5 @@
 """The summary at the top of a plan's review, shared by the console and the command line."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import takewhile
 from typing import Literal, NamedTuple

@@ -5,8 +5,6 @@ A step that may have taken effect is sent again only after a lost connection, wi
 After the last step, the closing check decides whether the plan has succeeded.
 """
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence

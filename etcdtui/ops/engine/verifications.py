@@ -4,8 +4,6 @@ The runner evaluates a verification on fresh cluster states until it succeeds, f
 To add one, decorate a function with `@verification`.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Repeats a check until it passes, fails permanently or times out."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """The option of the actions that may sign a certificate."""
 
-from __future__ import annotations
-
 from etcdtui.ops.engine.action import Kind, Options, option
 
 

@@ -1,7 +1,5 @@
 """Adapts plans to etcd in containers of Docker or Podman, whose definition etcdtui never changes."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterator, Sequence
 

@@ -4,8 +4,6 @@ Each node is a single step that can be repeated, so a plan never stops with a no
 console exits. Content such as private keys is produced when the step runs and is never stored in the plan.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 

@@ -1,7 +1,5 @@
 """Compares a saved plan with the plan that is made from it today."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 

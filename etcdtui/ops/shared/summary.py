@@ -3,8 +3,6 @@
 The summary uses only the stored plan and the results of its steps, so resumed plans get one too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from etcdtui.model.cluster import ClusterState

@@ -1,7 +1,5 @@
 """Loads the TLS files with which etcdtui connects to servers."""
 
-from __future__ import annotations
-
 import re
 import ssl
 

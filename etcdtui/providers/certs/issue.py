@@ -1,7 +1,5 @@
 """Creates CAs and certificates. The key of the CA may be on another machine."""
 
-from __future__ import annotations
-
 import datetime
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field

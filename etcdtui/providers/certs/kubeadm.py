@@ -1,7 +1,5 @@
 """The certificates that kubeadm keeps on a control plane, and their renewal."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple, Protocol

@@ -1,7 +1,5 @@
 """The locations of the TLS files of a node, so that they can be renewed."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """The input of the validator: the TLS files, settings and addresses of a member."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 from etcdtui.etcd.access import ClientTls

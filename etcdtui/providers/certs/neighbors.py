@@ -1,7 +1,5 @@
 """Members of other clusters that share a node's TLS files."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Parses certificates and keys, and finds the CAs that issued a certificate."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from cryptography import x509

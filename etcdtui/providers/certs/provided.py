@@ -1,7 +1,5 @@
 """Reads the certificates that an operator provides for a new cluster, and passes them to the validator."""
 
-from __future__ import annotations
-
 import datetime
 from collections.abc import Sequence
 from dataclasses import replace

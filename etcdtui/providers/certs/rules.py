@@ -4,8 +4,6 @@ cryptography checks the signatures. Its path validation follows the rules for pu
 certificates that etcd accepts, such as a CA with an Ed25519 key.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from cryptography import x509

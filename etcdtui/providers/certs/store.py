@@ -1,7 +1,5 @@
 """Generates and stores a CA and certificates for new clusters."""
 
-from __future__ import annotations
-
 import contextlib
 import datetime
 import fcntl

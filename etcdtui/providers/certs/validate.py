@@ -6,8 +6,6 @@ name of an advertised URL is only a warning. A defect that only breaks the JSON 
 Discovery certificates get only warnings, because etcd needs them only at its first start.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import Any

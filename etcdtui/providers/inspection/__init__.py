@@ -1,7 +1,5 @@
 """Inspects a host, a pod or this machine from the inside, with the commands that it already has."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 

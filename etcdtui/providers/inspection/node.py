@@ -1,7 +1,5 @@
 """Reads a node's clock, addresses, listening sockets, file metadata, surroundings and firewall rules."""
 
-from __future__ import annotations
-
 import ipaddress
 import posixpath
 import re

@@ -1,7 +1,5 @@
 """Probes URLs from a node: name resolution, TCP, packet size, TLS with its peer certificate, /members."""
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Mapping, Sequence

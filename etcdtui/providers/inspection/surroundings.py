@@ -1,7 +1,5 @@
 """Reads the surroundings of a node's etcd. The script is a part of the one in `node`."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 

@@ -1,7 +1,5 @@
 """Presents pods without a StatefulSet as one, for watching and maintenance. Nothing starts or stops them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, fields
 from typing import Any, ClassVar

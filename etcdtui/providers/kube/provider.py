@@ -1,7 +1,5 @@
 """KubeProvider: endpoints, nodes and logs. The code that changes pods is in `statefulset/`."""
 
-from __future__ import annotations
-
 import contextlib
 import math
 import re
@@ -11,8 +9,8 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from concurrent import futures
 from dataclasses import replace
 from functools import cached_property
+from importlib import import_module
 from itertools import islice
-from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from etcdtui.config.profiles import TlsPaths
@@ -56,12 +54,14 @@ from etcdtui.providers.kube.statefulset.settings.password_secret import (
 from etcdtui.providers.machine import qualified
 from etcdtui.providers.parts.orchestration import Orchestration
 from etcdtui.providers.parts.reading import Inspector
-
-if TYPE_CHECKING:
-    from etcdtui.model.kubernetes.pods import Pod
-    from etcdtui.providers.certs.layout import TlsLayout
-    from etcdtui.providers.kube.set_parts import SetParts
-    from etcdtui.providers.settings.node_config import NodeConfig
+lazy from etcdtui.etcd.rpc import dial
+lazy from etcdtui.model.kubernetes.pods import Pod
+lazy from etcdtui.providers.certs.layout import TlsLayout
+lazy from etcdtui.providers.kube.set_parts import SetParts
+lazy from etcdtui.providers.kube.statefulset.observe.pod_evidence import read_pods
+lazy from etcdtui.providers.kube.statefulset.settings.node_config import read_config
+lazy from etcdtui.providers.kube.statefulset.settings.tls_files import read_layout
+lazy from etcdtui.providers.settings.node_config import NodeConfig
 
 FOLLOW_IDLE_TIMEOUT = 3600.0
 """A followed log stream is treated as broken after this many seconds without output."""
@@ -188,8 +188,7 @@ class KubePods(PodLogs, Provider):
         running = [name for name in state.node_names if name in state.pods and not self.node_problem(name)]
         opening = [self.tasks.spawn("port-forward", self._forward_to(name).prepare) for name in running]
         # Import gRPC while they connect, because the first poll needs it.
-        import etcdtui.etcd.rpc  # noqa: F401
-
+        import_module("etcdtui.etcd.rpc")
         futures.wait(opening, timeout)
         self.offer_login()
         return f"{state.kind} {reader.namespace}/{state.sentence()}, context {reader.access.context}"
@@ -326,8 +325,6 @@ class KubePods(PodLogs, Provider):
 
         Raises ProviderError if the URL is invalid or matches no pod, or if the pods have not been read yet.
         """
-        from etcdtui.etcd.rpc import dial
-
         if self._reader is None or self._state is None:
             raise ProviderError(f"{self.name}: the pods are not known yet")
         if self._credentials is None:
@@ -481,8 +478,6 @@ class KubeProvider(KubePods):
     @cached_property
     def own(self) -> SetParts:
         """The parts for this StatefulSet alone. `status` does not need their code."""
-        from etcdtui.providers.kube.set_parts import SetParts
-
         return SetParts(self, self.siblings)
 
     def close(self) -> None:
@@ -506,13 +501,9 @@ class KubeProvider(KubePods):
         return self.siblings.of(node)
 
     def node_config(self, node: str) -> NodeConfig:
-        from etcdtui.providers.kube.statefulset.settings.node_config import read_config
-
         return read_config(self.siblings.of(node), node)
 
     def read_pods(self) -> Mapping[str, Pod]:
-        from etcdtui.providers.kube.statefulset.observe.pod_evidence import read_pods
-
         providers = self.siblings.all() if self.siblings.found else [self]
         return {name: pod for provider in providers for name, pod in read_pods(provider).items()}
 
@@ -523,8 +514,6 @@ class KubeProvider(KubePods):
         return self.profile.tls_secret
 
     def tls_layout(self, node: str) -> TlsLayout:
-        from etcdtui.providers.kube.statefulset.settings.tls_files import read_layout
-
         return read_layout(self.siblings.of(node), node, self._client_secret())
 
     def _make_sibling(self, namespace: str, name: str) -> KubeProvider:

@@ -1,7 +1,5 @@
 """Provider for the etcd pods that a label selector matches. A Deployment or an operator may own them."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The parts that change one StatefulSet."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from typing import Any
 

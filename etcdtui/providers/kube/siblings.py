@@ -1,7 +1,5 @@
 """Support for a cluster that spans several StatefulSets: discovers them and routes calls to the right one."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Iterable, Sequence
 from functools import partial

@@ -1,7 +1,5 @@
 """Provider for kubeadm's static etcd pods. Supports monitoring and maintenance, but not start or stop."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import ClassVar
 

@@ -1,7 +1,5 @@
 """Searches a node's directories for the names in the table of leftovers."""
 
-from __future__ import annotations
-
 import hashlib
 import posixpath
 from collections.abc import Callable, Iterable, Sequence

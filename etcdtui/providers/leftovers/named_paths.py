@@ -1,7 +1,5 @@
 """Finds the paths that etcd's settings name. A leftover that contains one of them is in use."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterable

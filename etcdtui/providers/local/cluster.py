@@ -1,7 +1,5 @@
 """The nodes of a local cluster, and the etcd versions that each node can start with."""
 
-from __future__ import annotations
-
 import http.client
 import subprocess
 import time

@@ -1,7 +1,5 @@
 """Reads and writes ``cluster.json``, which lists a local cluster's nodes, and locks its directory."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -1,7 +1,5 @@
 """The data directories of local nodes: their archives, their start settings and their restore tool."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

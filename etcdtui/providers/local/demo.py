@@ -1,7 +1,5 @@
 """Creates the local demo cluster or opens the existing one."""
 
-from __future__ import annotations
-
 import os
 import shlex
 from collections.abc import Sequence

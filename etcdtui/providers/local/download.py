@@ -3,8 +3,6 @@
 It must not import third-party packages. If it fails, the demo uses the etcd that is installed with etcdtui.
 """
 
-from __future__ import annotations
-
 import hashlib
 import io
 import platform

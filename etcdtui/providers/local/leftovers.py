@@ -1,7 +1,5 @@
 """The leftovers in the directory of a local cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace

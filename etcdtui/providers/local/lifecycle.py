@@ -1,7 +1,5 @@
 """Starts, stops and kills one local etcd, and switches its version."""
 
-from __future__ import annotations
-
 import shlex
 import time
 from collections.abc import Callable, Mapping

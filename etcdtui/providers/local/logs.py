@@ -1,7 +1,5 @@
 """Reads, follows and rotates a node's log file, and extracts the reason why etcd exited."""
 
-from __future__ import annotations
-
 import os
 import time
 from collections.abc import Callable, Generator

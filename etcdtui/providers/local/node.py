@@ -1,7 +1,5 @@
 """Finds, starts and signals the etcd process of a local node, and explains why it exited."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import signal

@@ -1,7 +1,5 @@
 """Reads the settings and TLS files with which a local node would start etcd now."""
 
-from __future__ import annotations
-
 import errno
 import socket
 import subprocess
@@ -22,6 +20,7 @@ from etcdtui.providers.settings.node_config import (
     tls_paths,
 )
 from etcdtui.user_files import read_user_file
+lazy from etcdtui.providers.certs.parse import public_key_of
 
 FLAG_CHECK_TIMEOUT = 10.0
 
@@ -53,8 +52,6 @@ def _is_foreign(address: str) -> bool:
 
 
 def _read(path: Path, *, is_key: bool) -> TlsFile:
-    from etcdtui.providers.certs.parse import public_key_of
-
     try:
         content = read_user_file(path)
     except FileNotFoundError:

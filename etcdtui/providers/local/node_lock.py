@@ -1,7 +1,5 @@
 """The node lock of a local cluster, implemented with flock on a file in the cluster directory."""
 
-from __future__ import annotations
-
 import fcntl
 import os
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Finds free ports for new nodes and identifies the process that uses a port."""
 
-from __future__ import annotations
-
 import errno
 import os
 import random

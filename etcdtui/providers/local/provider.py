@@ -1,7 +1,5 @@
 """The provider for local clusters: launches, watches and shuts down the nodes, and reads their logs."""
 
-from __future__ import annotations
-
 import contextlib
 import shlex
 import signal
@@ -44,6 +42,8 @@ from etcdtui.providers.machine import this_machine
 from etcdtui.providers.parts.reading import Inspector, Observer
 from etcdtui.providers.settings.node_config import NodeConfig
 from etcdtui.tasks import Tasks
+lazy from etcdtui.etcd.rpc import dial
+lazy from etcdtui.model.findings.versions import binary_defect, outdated_binary
 
 STARTUP_FAILURE_WINDOW = 0.3
 """Seconds within which etcd usually exits if it cannot start, e.g. with a bad flag or damaged data."""
@@ -129,8 +129,6 @@ class LocalProvider(Provider, Observer):
         Raises ProviderError if the URL is invalid or is served by a different etcd, which happens when the
         cluster directory is a copy.
         """
-        from etcdtui.etcd.rpc import dial
-
         listener = next((node for node in self._cluster.nodes.values() if node.spec.client_url == url), None)
         if listener is not None and _port_used_by_other_process(listener):
             text = f"{url}: the process listening there does not use the data in {listener.data_dir}"
@@ -294,9 +292,6 @@ class LocalProvider(Provider, Observer):
 
     def findings(self, state: ClusterState) -> tuple[Finding, ...]:
         """Return a warning if the oldest etcd version in use is unsupported or has a known defect."""
-        # Imported here, so that the first frame does not wait for the checks.
-        from etcdtui.model.findings.versions import binary_defect, outdated_binary
-
         del state
         running = min(map(self._cluster.next_version, self._cluster.nodes), key=version_key)
         if not binary_defect(running):

@@ -1,7 +1,5 @@
 """Prepares local nodes for new members, and decommissions nodes."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from functools import partial

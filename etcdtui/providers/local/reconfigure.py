@@ -1,7 +1,5 @@
 """Replaces files and changes the settings of a local cluster, with backups."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import shutil

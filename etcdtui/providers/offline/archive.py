@@ -5,8 +5,6 @@ to another disk. Every operation can be interrupted and repeated, and none overw
 A WAL in a directory of its own moves with ``member``; see `wal_dir`. The scripts run in any POSIX shell.
 """
 
-from __future__ import annotations
-
 import posixpath
 import shlex
 from abc import ABC, abstractmethod

@@ -1,7 +1,5 @@
 """Finds stored data that must not run beside a serving cluster, or beside the data of other nodes."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import partial
 

@@ -4,8 +4,6 @@ It reads only a few pages of the database and the end of the WAL, regardless of 
 tools and writes nothing.
 """
 
-from __future__ import annotations
-
 import io
 import math
 import subprocess

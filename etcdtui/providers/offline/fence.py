@@ -3,8 +3,6 @@
 It is in the data directory, because Ansible or a GitOps tool may put the old configuration back.
 """
 
-from __future__ import annotations
-
 import os
 import pwd
 

@@ -1,7 +1,5 @@
 """Reads the member list that a node has stored. It may be outdated, so it is only a hint."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import NamedTuple
 

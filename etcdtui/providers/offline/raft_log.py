@@ -1,7 +1,5 @@
 """Finds the clients' writes in a member's WAL, and tells apart two clusters that have the same IDs."""
 
-from __future__ import annotations
-
 import re
 import zlib
 from collections.abc import Collection, Mapping

@@ -1,7 +1,5 @@
 """Reads the clients' last writes from a data directory. They identify its content, which no counter does."""
 
-from __future__ import annotations
-
 import zlib
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Runs etcd on a scratch data directory until it exits; see `etcdtui.etcd.salvage.scratch`."""
 
-from __future__ import annotations
-
 import subprocess
 from collections.abc import Sequence
 from functools import partial

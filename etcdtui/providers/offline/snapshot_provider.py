@@ -1,7 +1,5 @@
 """Presents a snapshot file, or a stopped member's data directory, as a read-only cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from typing import cast
 

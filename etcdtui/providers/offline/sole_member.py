@@ -5,8 +5,6 @@ applies the remaining WAL entries to the database, unreachable for clients. The 
 a snapshot.
 """
 
-from __future__ import annotations
-
 import shlex
 from abc import abstractmethod
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Runs ``etcdutl check v2store`` for a running member. etcd 3.6 panics on keys written through the v2 API."""
 
-from __future__ import annotations
-
 from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize
 from etcdtui.providers.script import Script

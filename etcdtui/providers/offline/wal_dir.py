@@ -11,8 +11,6 @@ The fence cannot do that, because it cannot exist together with ``member``. Unde
 is the whole WAL if it exists, and the WAL directory has only copies.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Sequence
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """The part that finds and removes what etcdtui has left behind."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import AbstractContextManager
 from typing import Protocol

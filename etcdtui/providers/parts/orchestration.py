@@ -8,16 +8,16 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from enum import Enum, Flag, auto
 from typing import TYPE_CHECKING, NamedTuple, Protocol
+lazy from contextlib import AbstractContextManager
+
+lazy from etcdtui.model.notes import Note, StepResult
+lazy from etcdtui.providers.offline.archive import Restore
+lazy from etcdtui.providers.offline.data_dir import DataFiles
+lazy from etcdtui.providers.operation import Operation
+lazy from etcdtui.providers.parts.nodes import NewNode
 
 if TYPE_CHECKING:
-    from contextlib import AbstractContextManager
-
-    from etcdtui.model.notes import Note, StepResult
     from etcdtui.model.unknown import Unknown
-    from etcdtui.providers.offline.archive import Restore
-    from etcdtui.providers.offline.data_dir import DataFiles
-    from etcdtui.providers.operation import Operation
-    from etcdtui.providers.parts.nodes import NewNode
 
 
 class Denial(NamedTuple):

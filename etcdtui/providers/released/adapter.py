@@ -1,10 +1,8 @@
 """Turns a flat provider into parts."""
 
-from __future__ import annotations
-
 from contextlib import AbstractContextManager
 from functools import partial
-from typing import TYPE_CHECKING, Any, NoReturn, cast
+from typing import Any, NoReturn, cast
 
 from etcdtui.errors import NotOffered
 from etcdtui.providers.base import POD_TIMEOUTS, STOP_TIMEOUT, Provider
@@ -13,9 +11,7 @@ from etcdtui.providers.parts.orchestration import Orchestration
 from etcdtui.providers.parts.reading import Inspector, Observer
 from etcdtui.providers.setup.host_setup import HostSetup
 from etcdtui.providers.traits import traits
-
-if TYPE_CHECKING:
-    from etcdtui.etcd.api import EtcdWriter
+lazy from etcdtui.etcd.api import EtcdWriter
 
 _PAIRS = {
     "plan_start": ("start_node", 1, 1),

@@ -1,7 +1,5 @@
 """The documented capabilities, and the view of a composed provider as a flat one."""
 
-from __future__ import annotations
-
 from typing import Any, Protocol, runtime_checkable
 
 from etcdtui.model.cluster import Node

@@ -1,7 +1,5 @@
 """Reads the certificates and settings of all members, as far as the provider has access to them."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace
@@ -24,6 +22,7 @@ from etcdtui.providers.certs.member import MemberTls
 from etcdtui.providers.endpoints import is_tls
 from etcdtui.providers.settings.node_config import NodeConfig
 from etcdtui.tasks import run_all
+lazy from etcdtui.providers.certs.validate import inspect
 
 HANDSHAKE_TIMEOUT = 2.0
 _Configs = Iterable[tuple[EndpointRow, NodeConfig | None]]
@@ -169,9 +168,6 @@ def _certificates(members: list[MemberTls]) -> tuple[CertificateFact, ...]:
         member.served or member.client or (member.config and member.config.files) for member in members
     ):
         return ()
-    # Imported late: a cluster without TLS does not need the cryptography package.
-    from etcdtui.providers.certs.validate import inspect
-
     return inspect(members)
 
 

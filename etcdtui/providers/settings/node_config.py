@@ -1,7 +1,5 @@
 """A node's settings and the public parts of its TLS files."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Types for replacing a node's files and changing its settings, with a backup for the undo."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple, Protocol
 

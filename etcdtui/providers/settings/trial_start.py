@@ -5,8 +5,6 @@ the login account without passwordless sudo. In a pod without a shell, etcd only
 misses a wrong ``auth-token`` or ``cipher-suites``.
 """
 
-from __future__ import annotations
-
 import re
 import secrets
 import shlex

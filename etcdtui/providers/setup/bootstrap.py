@@ -1,7 +1,5 @@
 """The provider protocol for bootstrapping, and checks of a plan against existing configuration files."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Protocol

@@ -1,7 +1,5 @@
 """The installation of etcd's accounts, binaries and certificates on a host before it joins."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from etcdtui.model.notes import Note

@@ -7,13 +7,15 @@ from typing import TYPE_CHECKING, NamedTuple, cast
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.text import name_list, sanitize
+lazy from etcdtui.providers.base import Provider
+lazy from etcdtui.providers.kube.provider import KubeProvider
+lazy from etcdtui.providers.kube.statefulset.observe.resources import etcd_container, runs_etcd
+lazy from etcdtui.providers.kube.statefulset.selection import candidates_in_all_namespaces
+lazy from etcdtui.providers.ssh.bootstrap.provider import SshBootstrapProvider
+lazy from etcdtui.providers.ssh.provider import SshProvider
 
 if TYPE_CHECKING:
     from etcdtui.config.remote import KubeProfile, SshProfile
-    from etcdtui.providers.base import Provider
-    from etcdtui.providers.kube.provider import KubeProvider
-    from etcdtui.providers.ssh.bootstrap.provider import SshBootstrapProvider
-    from etcdtui.providers.ssh.provider import SshProvider
 
 
 class Vacancy(NamedTuple):
@@ -55,10 +57,6 @@ def _on_hosts(provider: SshProvider) -> Vacancy | None:
 
 
 def _in_namespace(provider: KubeProvider) -> Vacancy | None:
-    # Every console imports this module, and most never use Kubernetes.
-    from etcdtui.providers.kube.statefulset.observe.resources import etcd_container, runs_etcd  # noqa: PLC0415
-    from etcdtui.providers.kube.statefulset.selection import candidates_in_all_namespaces  # noqa: PLC0415
-
     profile = provider.profile
     if profile.static_pods or profile.selector:
         return None

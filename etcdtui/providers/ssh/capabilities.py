@@ -1,12 +1,10 @@
 """The parts of `SshProvider`. Each passes a call to the host of its node."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Concatenate, Protocol
+from typing import Concatenate, Protocol
 
 from etcdtui import paths
 from etcdtui.debug_log import suppress
@@ -19,32 +17,63 @@ from etcdtui.providers.parts.hosts import Installation, LaterRuns, Proposal
 from etcdtui.providers.settings.node_files import FileEdit
 from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.tasks import parallel
-
-if TYPE_CHECKING:
-    from etcdtui.config.remote import HostTls, SshProfile
-    from etcdtui.etcd.api import EtcdWriter
-    from etcdtui.etcd.salvage.scratch import ScratchEtcd
-    from etcdtui.model.cluster import ClusterState, EndpointRow
-    from etcdtui.model.leftovers import Leftover, Survey, Wanted
-    from etcdtui.model.notes import Note
-    from etcdtui.model.observed.mounts import NodeStorage
-    from etcdtui.model.settings.member import MemberSettings
-    from etcdtui.model.state.client_access import ApiClient
-    from etcdtui.model.state.dependents import Dependent
-    from etcdtui.model.state.unfinished import OperationRecord
-    from etcdtui.providers.certs.kubeadm import Kubeadm
-    from etcdtui.providers.inspection import NodeAccess
-    from etcdtui.providers.offline.archive import Restore
-    from etcdtui.providers.offline.data_dir import DataFiles
-    from etcdtui.providers.offline.sole_member import SoleMember
-    from etcdtui.providers.settings.node_config import NodeConfig
-    from etcdtui.providers.setup.host_setup import HostSetup
-    from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-    from etcdtui.providers.ssh.host.join.provisioning import Provisioning
-    from etcdtui.providers.ssh.host.kubeadm.control_plane import ControlPlane
-    from etcdtui.providers.ssh.host.node_lock import SshNodeLock
-    from etcdtui.providers.ssh.host.releases.versions import Releases
-    from etcdtui.providers.tools import Work
+lazy from etcdtui.config.remote import HostTls, SshProfile
+lazy from etcdtui.etcd.api import EtcdWriter
+lazy from etcdtui.etcd.salvage.scratch import ScratchEtcd
+lazy from etcdtui.model.cluster import ClusterState, EndpointRow
+lazy from etcdtui.model.leftovers import Leftover, Survey, Wanted
+lazy from etcdtui.model.notes import Note
+lazy from etcdtui.model.observed.mounts import NodeStorage
+lazy from etcdtui.model.settings.member import MemberSettings
+lazy from etcdtui.model.state.client_access import ApiClient
+lazy from etcdtui.model.state.dependents import Dependent
+lazy from etcdtui.model.state.unfinished import OperationRecord
+lazy from etcdtui.providers.certs.kubeadm import Kubeadm
+lazy from etcdtui.providers.inspection import NodeAccess
+lazy from etcdtui.providers.leftovers.directory_search import write_note_file
+lazy from etcdtui.providers.offline.archive import Restore
+lazy from etcdtui.providers.offline.data_dir import DataFiles, ShellFiles
+lazy from etcdtui.providers.offline.sole_member import SoleMember
+lazy from etcdtui.providers.offline.wal_dir import is_separate
+lazy from etcdtui.providers.settings.node_config import NodeConfig
+lazy from etcdtui.providers.setup.host_setup import HostSetup
+lazy from etcdtui.providers.ssh.connection.commands.sessions import NoSession
+lazy from etcdtui.providers.ssh.connection.commands.sudo import Root
+lazy from etcdtui.providers.ssh.host.data.scratch_etcd import on_host
+lazy from etcdtui.providers.ssh.host.detect.access import host_access
+lazy from etcdtui.providers.ssh.host.detect.mounts import host_storage
+lazy from etcdtui.providers.ssh.host.detect.supervision import HostAction
+lazy from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+lazy from etcdtui.providers.ssh.host.join.provisioning import Provisioning, plan_decommission
+lazy from etcdtui.providers.ssh.host.kubeadm.certs import KubeadmCerts
+lazy from etcdtui.providers.ssh.host.kubeadm.control_plane import ControlPlane
+lazy from etcdtui.providers.ssh.host.kubeadm.old_address import tasks_after_move
+lazy from etcdtui.providers.ssh.host.node_lock import SshNodeLock, lock_hosts, who_locked
+lazy from etcdtui.providers.ssh.host.releases.installation import HostInstallation
+lazy from etcdtui.providers.ssh.host.releases.versions import (
+    Releases,
+    checked_tarball,
+    find_everywhere,
+    plan_install,
+    release_at,
+)
+lazy from etcdtui.providers.ssh.host.required_tools import missing_tools
+lazy from etcdtui.providers.ssh.host.service.kubelet import require_working
+lazy from etcdtui.providers.ssh.host.service.later_runs import read_traces
+lazy from etcdtui.providers.ssh.host.settings import reconfigure
+lazy from etcdtui.providers.ssh.host.settings.addresses import host_addresses
+lazy from etcdtui.providers.ssh.host.settings.node_config import read_config, read_launch, read_next_settings
+lazy from etcdtui.providers.ssh.host.settings.recreate import recreate_steps
+lazy from etcdtui.providers.ssh.host.settings.trial_start import try_settings
+lazy from etcdtui.providers.ssh.host.shared_reads import read_shared
+lazy from etcdtui.providers.ssh.host.tls.certificates import sign
+lazy from etcdtui.providers.ssh.host_setup import Setup
+lazy from etcdtui.providers.ssh.leftovers import find_on_hosts, remove_on_host, run_on
+lazy from etcdtui.providers.ssh.peers import require_hosts, shared_api_endpoint
+lazy from etcdtui.providers.ssh.stopped.given import locate
+lazy from etcdtui.providers.ssh.stopped.saving import plan_save_command, proposal_of
+lazy from etcdtui.providers.ssh.this_host import require_root
+lazy from etcdtui.providers.tools import Work
 
 
 class Hosts(Protocol):
@@ -80,29 +109,21 @@ class _Part:
 
         Raises CannotPlan if etcdtui may not change etcd's settings there.
         """
-        from etcdtui.providers.ssh.host.detect.supervision import HostAction
-
         host = self._host(node)
         host.require(HostAction.CONFIGURE)
         return host
 
     def _data_host(self, node: str) -> EtcdHost:
         """Return a node's host. Raises CannotPlan if etcdtui may not replace etcd's data there."""
-        from etcdtui.providers.ssh.host.detect.supervision import HostAction
-
         host = self._host(node)
         host.require(HostAction.REPLACE_DATA)
         return host
 
     def _control_plane(self, node: str) -> ControlPlane:
-        from etcdtui.providers.ssh.host.kubeadm.control_plane import ControlPlane
-
         urls = (url for host in self.hosts().values() for url in host.etcd.client_urls)
         return ControlPlane(self._host(node), urls)
 
     def _restore(self, snapshot: str, nodes: Mapping[str, str], token: str, bump: int) -> Restore:
-        from etcdtui.providers.offline.archive import Restore
-
         return Restore(
             snapshot, {self._host(name).member_name: urls for name, urls in nodes.items()}, token, bump
         )
@@ -131,15 +152,10 @@ class SshReading(_Part):
     running_settings = _delegate(lambda host: host.reconfiguration.running)
 
     def node_config(self, node: str) -> NodeConfig:
-        from etcdtui.providers.ssh.host.settings.node_config import read_config
-        from etcdtui.providers.ssh.host.shared_reads import read_shared
-
         with (host := self._host(node)).shell.series():
             return read_shared(host, "config", lambda: read_config(host))
 
     def unlocked_nodes(self) -> frozenset[str]:
-        from etcdtui.providers.ssh.connection.commands.sudo import Root
-
         shells = {name: host.shell for name, host in self.hosts().items()}
         return frozenset(
             name
@@ -148,29 +164,19 @@ class SshReading(_Part):
         )
 
     def next_settings(self, node: str) -> MemberSettings:
-        from etcdtui.providers.ssh.host.settings.node_config import read_next_settings
-
         with (host := self._host(node)).shell.series():
             return read_next_settings(host)
 
     def node_access(self, node: str) -> NodeAccess:
-        from etcdtui.providers.ssh.host.detect.access import host_access
-
         return host_access(self._host(node))
 
     def node_storage(self, node: str) -> NodeStorage:
-        from etcdtui.providers.ssh.host.detect.mounts import host_storage
-
         return host_storage(self._host(node))
 
     def try_settings(self, node: str, changes: Changes) -> str:
-        from etcdtui.providers.ssh.host.settings.trial_start import try_settings
-
         return try_settings(self._host(node), changes)
 
     def dependents(self, node: str) -> tuple[Dependent, ...]:
-        from etcdtui.providers.ssh.host.shared_reads import read_shared
-
         return read_shared(self._host(node), "dependents", self._control_plane(node).dependents)
 
     def api_client(self, node: str) -> ApiClient | None:
@@ -186,8 +192,6 @@ class SshLifecycle(_Part):
     plan_switch = _delegate(lambda host: host.releases.plan_switch)
 
     def releases(self) -> tuple[Release, ...]:
-        from etcdtui.providers.ssh.host.releases.versions import find_everywhere
-
         per_host = [installed.releases for installed in find_everywhere(self._installed()).values()]
         if not per_host:
             raise ProviderError(f"{self._provider.name}: no host is connected")
@@ -204,14 +208,10 @@ class SshLifecycle(_Part):
 
 class SshLocking(_Part):
     def nodes_locked(self) -> NodesLocked | None:
-        from etcdtui.providers.ssh.host.node_lock import who_locked
-
         return who_locked(self._provider.data_dirs())
 
     def lock_nodes(self, holder: str, *, force: bool = False) -> SshNodeLock:
         """Lock all reachable hosts. Raises NodesLocked or ProviderError."""
-        from etcdtui.providers.ssh.host.node_lock import lock_hosts
-
         return lock_hosts(self._provider.data_dirs(), holder, force=force)
 
 
@@ -242,8 +242,6 @@ class SshProvisioning(_Part):
         return replace(host.shell.operation(summary, prepare), check=lambda: self.check_prepare(node))
 
     def plan_decommission(self, node: str) -> Operation:
-        from etcdtui.providers.ssh.host.join.provisioning import plan_decommission
-
         return plan_decommission(self._configurable_host(node))
 
 
@@ -279,8 +277,6 @@ class SshData(_Part):
         return [host for host in self.hosts().values() if host.connection.status is Status.UP]
 
     def scratch_etcd(self, node: str) -> ScratchEtcd:
-        from etcdtui.providers.ssh.host.data.scratch_etcd import on_host
-
         return on_host(self._host(node))
 
     def plan_stage_restore(
@@ -307,28 +303,18 @@ class SshLeftovers(_Part):
     def find(
         self, node: str | None = None, *, may_create_pod: bool = True, only_archives: Wanted | None = None
     ) -> Survey:
-        from etcdtui.providers.ssh.leftovers import find_on_hosts
-
         del may_create_pod
         return find_on_hosts(self.hosts(), node, self._provider.host_tls, only_archives)
 
     def remove(self, node: str, leftovers: Sequence[Leftover]) -> None:
-        from etcdtui.providers.ssh.leftovers import remove_on_host
-
         if leftovers:
             remove_on_host(self._host(node), self.hosts().values(), leftovers)
 
     def write_note(self, node: str, data_dir: str, text: str) -> None:
-        from etcdtui.providers.leftovers.directory_search import write_note_file
-        from etcdtui.providers.ssh.leftovers import run_on
-
         host = self._host(node)
         write_note_file(data_dir, text, lambda argv: run_on(host, self.hosts().values(), argv).text)
 
     def open_archive(self, node: str, data_dir: str) -> AbstractContextManager[DataFiles]:
-        from etcdtui.providers.offline.data_dir import ShellFiles
-        from etcdtui.providers.ssh.leftovers import run_on
-
         host = self._host(node)
         return nullcontext(ShellFiles(data_dir, lambda argv: run_on(host, self.hosts().values(), argv).out))
 
@@ -343,8 +329,6 @@ class SshSettings(_Part):
     revert_settings = _delegate(lambda host: host.reconfiguration.revert)
 
     def node_settings(self, node: str) -> tuple[Setting, ...]:
-        from etcdtui.providers.ssh.host.settings.node_config import read_launch
-
         host = self._host(node)
         with suppress(NodeError):
             return read_launch(host, host.probe(full=True), {}).declared()
@@ -353,14 +337,10 @@ class SshSettings(_Part):
         return read_launch(host, host.probe(full=True), {}).declared()
 
     def settings_remarks(self, node: str, edits: Sequence[FileEdit]) -> tuple[Note, ...]:
-        from etcdtui.providers.ssh.host.settings import reconfigure
-
         del node
         return reconfigure.remarks(edits)
 
     def sign_with(self, node: str, key_path: str, data: bytes) -> bytes:
-        from etcdtui.providers.ssh.host.tls.certificates import sign
-
         return sign(self._host(node), key_path, data)
 
 
@@ -374,20 +354,14 @@ class SshHostAccess(_Part):
     def container_steps(
         self, node: str, changes: Changes, version: str, archive_id: str = ""
     ) -> tuple[str, ...]:
-        from etcdtui.providers.ssh.host.settings.recreate import recreate_steps
-
         detected = self._host(node).etcd
         container = detected.container
         return tuple(recreate_steps(detected, container, changes, version, archive_id)) if container else ()
 
     def node_addresses(self, node: str) -> tuple[str, ...]:
-        from etcdtui.providers.ssh.host.settings.addresses import host_addresses
-
         return host_addresses(self._host(node))
 
     def require_channels(self, node: str) -> None:
-        from etcdtui.providers.ssh.connection.commands.sessions import NoSession
-
         with suppress(ProviderError):
             try:
                 self._provider.reserve_sessions(self._host(node))
@@ -395,16 +369,12 @@ class SshHostAccess(_Part):
                 raise CannotPlan(error.message, error.hint) from None
 
     def missing_tools(self, node: str, work: Collection[Work]) -> tuple[str, ...]:
-        from etcdtui.providers.ssh.host.required_tools import missing_tools
-
         return missing_tools(self._host(node).files, work)
 
     def plan_start_dependencies(self, node: str) -> Operation | None:
         return self._host(node).service.plan_start_dependencies()
 
     def later_runs(self, node: str) -> LaterRuns:
-        from etcdtui.providers.ssh.host.service.later_runs import read_traces
-
         return read_traces(self._host(node))
 
     def missing_secrets(self, node: str) -> tuple[str, ...]:
@@ -414,8 +384,6 @@ class SshHostAccess(_Part):
         host = self.hosts().get(node)
         if host is None or host.etcd.found is None:
             return None
-        from etcdtui.providers.ssh.stopped.saving import proposal_of
-
         return proposal_of(host, self._provider.profile)
 
     def found_directories(self, node: str) -> tuple[str, ...]:
@@ -427,39 +395,27 @@ class SshHostAccess(_Part):
             etcd = self._host(row.node.name).etcd
             if etcd.argv and not (etcd.found and etcd.found.is_chosen):
                 return False
-        from etcdtui.providers.ssh.stopped.given import locate
-
         return locate(self.hosts(), state, row, data_dir, command)
 
     def has_profile(self) -> bool:
         return self._provider.profile.config_file is not None
 
     def plan_save_command(self, node: str) -> Operation:
-        from etcdtui.providers.ssh.stopped.saving import plan_save_command
-
         return plan_save_command(self._host(node), self._provider.profile)
 
     def separate_wal_dir(self, node: str) -> str:
-        from etcdtui.providers.offline.wal_dir import is_separate
-
         detected = self._host(node).etcd
         return detected.wal_dir if is_separate(detected.data_dir, detected.wal_dir) else ""
 
     def tarball_checksum(self, path: str) -> str:
-        from etcdtui.providers.ssh.host.releases.versions import checked_tarball
-
         return checked_tarball(Path(path))
 
     def plan_install(self, version: str, source: str, sha256: str) -> Operation:
-        from etcdtui.providers.ssh.host.releases.versions import plan_install, release_at
-
         return plan_install(
             self._installed(), release_at(version, source, sha256), paths.data_dir() / "releases"
         )
 
     def installation(self, node: str) -> Installation:
-        from etcdtui.providers.ssh.host.releases.installation import HostInstallation
-
         host = self._host(node)
         address = host.connection.hop.host
         members = [
@@ -475,8 +431,6 @@ class SshHostAccess(_Part):
         unless_lost: bool = False,
         former: Sequence[Sequence[str]] = (),
     ) -> None:
-        from etcdtui.providers.ssh.peers import require_hosts
-
         hosts = self.hosts().values()
         if self._provider.local_host is not None:
             require_hosts(
@@ -487,13 +441,9 @@ class SshHostAccess(_Part):
         return self._host(node).records.unlock(changes_files=changes_files)
 
     def shared_api_endpoint(self) -> str:
-        from etcdtui.providers.ssh.peers import shared_api_endpoint
-
         return shared_api_endpoint(self._provider.local_host) if self._provider.local_host is not None else ""
 
     def require_root(self) -> None:
-        from etcdtui.providers.ssh.this_host import require_root
-
         if self._provider.local_host is not None:
             require_root(self._provider.local_host)
 
@@ -501,8 +451,6 @@ class SshHostAccess(_Part):
         return self._provider.joining.available()
 
     def plan_setup(self, node: NewNode, ca_key: str, taken: Collection[str]) -> HostSetup:
-        from etcdtui.providers.ssh.host_setup import Setup
-
         host = self._configurable_host(node.name)
         pki = paths.pki_dir(*self._provider.profile.names)
         keys = [Path(ca_key)] if ca_key else sorted(pki.glob("ca*-key.pem"))
@@ -517,8 +465,6 @@ class SshHostAccess(_Part):
 
 class SshControlPlanes(_Part):
     def require_kubelet(self, node: str) -> None:
-        from etcdtui.providers.ssh.host.service.kubelet import require_working
-
         if (host := self._host(node)).service.is_static_pod:
             require_working(host)
 
@@ -538,13 +484,9 @@ class SshControlPlanes(_Part):
         return tuple(self._control_plane(node).tasks_after_removal(removed))
 
     def tasks_after_move(self, node: str, addresses: Mapping[str, str]) -> tuple[str, ...]:
-        from etcdtui.providers.ssh.host.kubeadm.old_address import tasks_after_move
-
         return tuple(tasks_after_move(self._host(node), addresses))
 
     def kubeadm(self, node: str) -> Kubeadm:
-        from etcdtui.providers.ssh.host.kubeadm.certs import KubeadmCerts
-
         return KubeadmCerts(self._host(node).files)
 
     def dial_as(self, url: str, cert: bytes, key: bytes) -> EtcdWriter:

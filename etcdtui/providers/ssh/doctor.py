@@ -1,7 +1,5 @@
 """Tries a host's connection in the ways that a plan uses it."""
 
-from __future__ import annotations
-
 import contextlib
 import tempfile
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """etcd clients for members on SSH hosts, using a tunnel or the host's etcdctl."""
 
-from __future__ import annotations
-
 import contextlib
 import threading
 import time
@@ -39,6 +37,7 @@ from etcdtui.providers.ssh.connection.commands.shell import SAFELY
 from etcdtui.providers.ssh.connection.connection import ChannelException, describe_channel_error
 from etcdtui.providers.ssh.connection.tunnel import Tunnel
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost, host_tls_hint, with_address
+lazy from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
 
 CONNECT_WAIT = 1.0
 """Seconds that a request waits for an SSH connection that is still being established."""
@@ -474,8 +473,6 @@ def etcdctl_endpoint(
     Args:
         flags: additional etcdctl flags.
     """
-    from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
-
     # Do not load TLS files for a plaintext connection. The host's files may belong to another etcd.
     files = (None if url.startswith("http:") else tls_files(host, configured)) or HostTls()
     command = host.shell.run_privileged if files.key else host.shell.run

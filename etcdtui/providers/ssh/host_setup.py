@@ -1,7 +1,5 @@
 """Finds and installs the account, binaries and certificates that a host needs before its member is added."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path

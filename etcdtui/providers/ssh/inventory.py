@@ -1,14 +1,12 @@
 """The hosts of a profile, those that its member list reveals, and the containers on them."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
 from importlib import import_module
-from typing import TYPE_CHECKING, Protocol
+from typing import Protocol
 
 from etcdtui import paths
 from etcdtui.config.remote import HostTls, SshHost, SshProfile, this_host_name
@@ -20,12 +18,14 @@ from etcdtui.providers.ssh.connection.hop import Hop, HostId, parse_host
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.naming import addresses_of, name_after_members, node_name, other_names
 from etcdtui.tasks import Tasks
-
-if TYPE_CHECKING:
-    from etcdtui.providers.ssh.connection.connection import Connection
-    from etcdtui.providers.ssh.connection.route import HopResolver
-    from etcdtui.providers.ssh.host.detect.detection import ServiceSettings
-    from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+lazy from etcdtui.providers.ssh.connection.commands.shell import Shell
+lazy from etcdtui.providers.ssh.connection.connection import Connection
+lazy from etcdtui.providers.ssh.connection.route import HopResolver, host_settings
+lazy from etcdtui.providers.ssh.host.detect.containers import SeveralClusters, initial_peers
+lazy from etcdtui.providers.ssh.host.detect.detection import ServiceSettings
+lazy from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+lazy from etcdtui.providers.ssh.host.last_process import LastProcess
+lazy from etcdtui.providers.ssh.this_host import leads_here, runs_same_etcd
 
 
 class Logins(Protocol):
@@ -133,10 +133,6 @@ class HostInventory:
                 self.by_id = hosts
 
     def _new_host(self, text: str, connection: Connection) -> EtcdHost:
-        from etcdtui.providers.ssh.connection.commands.shell import Shell
-        from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-        from etcdtui.providers.ssh.host.last_process import LastProcess
-
         name = parse_host(text).host
         settings = self._settings(text)
         shell = Shell(name, connection, self._secrets, may_sudo=self.profile.sudo)
@@ -156,29 +152,21 @@ class HostInventory:
 
     def _with_this_host(self, routes: Mapping[str, tuple[Hop, ...]]) -> dict[str, tuple[Hop, ...]]:
         """Put this host first, with an empty route, and drop the routes that lead to it over SSH."""
-        from etcdtui.providers.ssh.this_host import leads_here
-
         name = this_host_name()
         others = {t: hops for t, hops in routes.items() if hops[-1].name != name and not leads_here(hops)}
         return others if self.local else {name: (), **others}
 
     def _settings(self, text: str) -> SshHost:
-        from etcdtui.providers.ssh.connection.route import host_settings
-
         return self._discovered_hosts.get(text) or host_settings(self.profile, text)
 
     @cached_property
     def route(self) -> HopResolver:
-        from etcdtui.providers.ssh.connection.route import HopResolver
-
         return HopResolver(self.profile, self._tasks)
 
     def add_containers(self) -> bool:
         """Replace each host that has several containers with the nodes of our cluster. Return if any was."""
         before = self.by_id
         for machine in (host for host in before.values() if host.etcd.clusters):
-            from etcdtui.providers.ssh.host.detect.containers import initial_peers
-
             known = {url for member in self.members for url in member.peer_urls}
             known.update(*(initial_peers(host.etcd.settings) for host in before.values()))
             found = machine.etcd.clusters or ()
@@ -194,15 +182,10 @@ class HostInventory:
             if host.container:
                 host.wait(timeout, began)
         if all(host.etcd.clusters is not None for host in self.by_id.values()):
-            from etcdtui.providers.ssh.host.detect.containers import SeveralClusters
-
             first = next(iter(self.by_id.values()))
             raise SeveralClusters(sanitize(f"{first.name}: {first.etcd.why}", 600), first.etcd.clusters or ())
 
     def _split(self, machine: EtcdHost, containers: Sequence[str]) -> None:
-        from etcdtui.providers.ssh.connection.commands.shell import Shell
-        from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-
         has_others = len(self.profile.hosts) + self.profile.this_host > 1 or bool(machine.address)
         added: list[EtcdHost] = []
         with self._lock:
@@ -344,8 +327,6 @@ class HostInventory:
     def reconcile(self) -> None:
         """After a probe, drop an SSH host that has turned out to be this machine, and name the nodes."""
         if self.local is not None:
-            from etcdtui.providers.ssh.this_host import runs_same_etcd
-
             with self._lock:
                 self.by_id = {h.id: h for h in self.by_id.values() if not runs_same_etcd(self.local, h)}
         if not self.profile.bootstrap:

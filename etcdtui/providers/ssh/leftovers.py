@@ -1,7 +1,5 @@
 """The leftovers on hosts."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import partial

@@ -1,15 +1,10 @@
 """The `Location` of a cluster on hosts."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
-from typing import TYPE_CHECKING
 
 from etcdtui.model.location import Location
 from etcdtui.providers.machine import qualified
-
-if TYPE_CHECKING:
-    from etcdtui.providers.ssh.host.host import Detection, Host
+lazy from etcdtui.providers.ssh.host.host import Detection, Host
 
 _DEFAULT_PEER_URL = "http://localhost:2380"
 

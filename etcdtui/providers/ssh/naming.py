@@ -1,16 +1,11 @@
 """The names of the nodes on hosts. A name must never fit two hosts."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Container, Sequence
-from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from etcdtui.model.cluster import Member
 from etcdtui.providers.ssh.connection.hop import NODE_NAME, HostId
-
-if TYPE_CHECKING:
-    from etcdtui.providers.ssh.host.host import Host
+lazy from etcdtui.providers.ssh.host.host import Host
 
 
 def name_after_members(hosts: Collection[Host], discovered: Container[HostId]) -> None:

@@ -1,7 +1,5 @@
 """Finds the other members of this host's cluster, also while its own etcd is down."""
 
-from __future__ import annotations
-
 import re
 import socket
 from collections.abc import Collection, Iterable, Sequence

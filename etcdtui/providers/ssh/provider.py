@@ -1,7 +1,5 @@
 """SshProvider: holds the connections to a profile's hosts, and maps endpoints to hosts."""
 
-from __future__ import annotations
-
 import contextlib
 import math
 import threading
@@ -11,7 +9,7 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property, partial
 from pathlib import Path
-from typing import TYPE_CHECKING, cast
+from typing import cast
 from urllib.parse import urlsplit
 
 from etcdtui.config.profiles import TlsPaths
@@ -44,16 +42,23 @@ from etcdtui.providers.ssh.inventory import HostInventory
 from etcdtui.providers.ssh.location import location_of
 from etcdtui.providers.ssh.stopped.background import StoppedMembers
 from etcdtui.tasks import Tasks
-
-if TYPE_CHECKING:
-    from etcdtui.model.health import Finding
-    from etcdtui.providers.certs.layout import TlsLayout
-    from etcdtui.providers.ssh.connection.connection import Connection
-    from etcdtui.providers.ssh.endpoint import TunneledEndpoint
-    from etcdtui.providers.ssh.host.detect.detection import ServiceSettings
-    from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-    from etcdtui.providers.ssh.host.join.provisioning import Provisioning
-    from etcdtui.providers.ssh.stopped.finder import Finder
+lazy from etcdtui.etcd.sockets import delete_directory, make_directory, new_path
+lazy from etcdtui.model.findings.hosts import drift
+lazy from etcdtui.model.health import Finding
+lazy from etcdtui.providers.certs.layout import TlsLayout
+lazy from etcdtui.providers.ssh import peers, this_host
+lazy from etcdtui.providers.ssh.connection.connection import Connection
+lazy from etcdtui.providers.ssh.connection.local import LocalConnection
+lazy from etcdtui.providers.ssh.doctor import check_connection
+lazy from etcdtui.providers.ssh.endpoint import TunneledEndpoint, tls_files, with_member_certificate
+lazy from etcdtui.providers.ssh.host.detect.detection import ServiceSettings
+lazy from etcdtui.providers.ssh.host.detect.drift import check_host, host_facts
+lazy from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+lazy from etcdtui.providers.ssh.host.join.provisioning import Provisioning
+lazy from etcdtui.providers.ssh.host.tls.certificates import read_layout
+lazy from etcdtui.providers.ssh.host.tls.neighbors import find_neighbors, neighbor_host
+lazy from etcdtui.providers.ssh.stopped.finder import Finder
+lazy from etcdtui.providers.ssh.stopped.other_hosts import OtherHosts
 
 CLOSE_TIMEOUT = 0.5
 """Maximum seconds that `close` waits for ``ssh -G`` to be killed."""
@@ -137,9 +142,6 @@ class SshProvider(Provider, LoggedIn):
         )
 
     def _make_finder(self) -> Finder:
-        from etcdtui.providers.ssh.stopped.finder import Finder
-        from etcdtui.providers.ssh.stopped.other_hosts import OtherHosts
-
         others = OtherHosts(self._inventory, self.dial, partial(self.add_note, is_warning=True))
         return Finder(self._inventory, others)
 
@@ -186,9 +188,6 @@ class SshProvider(Provider, LoggedIn):
         return host_entry if any(keys) else self.profile
 
     def connection(self, hops: tuple[Hop, ...]) -> Connection:
-        from etcdtui.providers.ssh.connection.connection import Connection
-        from etcdtui.providers.ssh.connection.local import LocalConnection
-
         if hops not in self._connections:
             via = self.connection(hops[:-1]) if len(hops) > 1 else None
             self._connections[hops] = (
@@ -253,8 +252,6 @@ class SshProvider(Provider, LoggedIn):
 
     def _connect_locally(self, host: EtcdHost) -> None:
         """Check the access to this host's etcd. If it does not respond, look for the other members."""
-        from etcdtui.providers.ssh import peers, this_host
-
         if host.container:
             return
         if host.is_vacant and self.profile.bootstrap is None:
@@ -279,9 +276,6 @@ class SshProvider(Provider, LoggedIn):
         return "add its host with --ssh, or use --this-host there" if self.profile.this_host else ""
 
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
-        from etcdtui.providers.ssh.doctor import check_connection
-        from etcdtui.providers.ssh.host.detect.drift import check_host
-
         self.connect(CONNECT_TIMEOUT)
         findings: list[Finding] = []
         for host in self.hosts().values():
@@ -342,8 +336,6 @@ class SshProvider(Provider, LoggedIn):
         return self.dial_as(url, b"", b"")
 
     def dial_as(self, url: str, cert: bytes, key: bytes) -> EtcdWriter:
-        from etcdtui.providers.ssh.endpoint import TunneledEndpoint
-
         endpoint = TunneledEndpoint(url, self, (cert, key) if cert else None)
         with self._lock:
             self._endpoints.add(endpoint)
@@ -361,8 +353,6 @@ class SshProvider(Provider, LoggedIn):
             connection.close()
         self._hints.save()
         if self._directory is not None:
-            from etcdtui.etcd.sockets import delete_directory
-
             delete_directory(self._directory)
         self._tasks.close(CLOSE_TIMEOUT)
 
@@ -441,9 +431,6 @@ class SshProvider(Provider, LoggedIn):
 
     def findings(self, state: ClusterState) -> tuple[Finding, ...]:
         """Return mismatches between members, units, processes and data."""
-        from etcdtui.model.findings.hosts import drift
-        from etcdtui.providers.ssh.host.detect.drift import host_facts
-
         lacks_host = not state.rows or any(not row.node and not row.reading.answered for row in state.rows)
         return tuple(
             drift([host_facts(host, is_suspect=lacks_host) for host in self.hosts().values()], state)
@@ -540,8 +527,6 @@ class SshProvider(Provider, LoggedIn):
     def client_tls(self, host: EtcdHost) -> ClientTls | None:
         if self._has_local_files:
             return self._tls
-        from etcdtui.providers.ssh.endpoint import tls_files, with_member_certificate
-
         files = tls_files(host, configured := self.host_tls(host))
         if files and self.profile.this_host and not configured:
             files = with_member_certificate(host, files)
@@ -557,10 +542,6 @@ class SshProvider(Provider, LoggedIn):
         return self.profile.tls
 
     def tls_layout(self, node: str) -> TlsLayout:
-        from etcdtui.providers.ssh.endpoint import tls_files
-        from etcdtui.providers.ssh.host.tls.certificates import read_layout
-        from etcdtui.providers.ssh.host.tls.neighbors import find_neighbors
-
         host = self.host(node)
         first = host.probe(full=True)
         # Once the sudo password is entered, another probe sees more.
@@ -572,8 +553,6 @@ class SshProvider(Provider, LoggedIn):
 
     @contextlib.contextmanager
     def open_neighbor(self, node: str, service: str) -> Iterator[SshProvider]:
-        from etcdtui.providers.ssh.host.tls.neighbors import neighbor_host
-
         host = self.host(node)
         view = neighbor_host(host, service)
         profile = replace(self.profile, host_tls=self.host_tls(host), etcdctl=self.uses_etcdctl(host))
@@ -598,8 +577,6 @@ class SshProvider(Provider, LoggedIn):
         return self._login
 
     def socket_path(self) -> Path:
-        from etcdtui.etcd.sockets import make_directory, new_path
-
         with self._lock:
             self.require_open()
             if self._directory is None:
@@ -639,8 +616,6 @@ class SshProvider(Provider, LoggedIn):
 
     @cached_property
     def joining(self) -> Provisioning:
-        from etcdtui.providers.ssh.host.join.provisioning import Provisioning
-
         return Provisioning(self.name, self.hosts, self.dial, self._planned)
 
     def _planned(self, host: str) -> NewNode | None:

@@ -1,7 +1,5 @@
 """The host on which etcdtui runs: recognizes its addresses, and checks the access to its etcd."""
 
-from __future__ import annotations
-
 import socket
 from collections.abc import Callable, Sequence
 

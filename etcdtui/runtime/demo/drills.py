@@ -1,7 +1,5 @@
 """Incidents to practice on. A drill breaks a temporary local cluster, and `unrepaired` checks the repair."""
 
-from __future__ import annotations
-
 import os
 import shutil
 from collections.abc import Callable, Mapping

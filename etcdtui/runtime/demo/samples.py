@@ -1,7 +1,5 @@
 """The sample keys of the demo, and a client that holds a lock and writes while the console is open."""
 
-from __future__ import annotations
-
 import itertools
 import json
 import time

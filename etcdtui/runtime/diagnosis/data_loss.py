@@ -1,13 +1,11 @@
 """Collects the evidence for `only_copy`. It reads no data directory while all voters agree."""
 
-from __future__ import annotations
-
 import time
 import zlib
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING, Literal
+from typing import Literal
 
 from etcdtui.config.record_names import has_other_routes
 from etcdtui.debug_log import suppress
@@ -22,10 +20,15 @@ from etcdtui.runtime.diagnosis.only_copy import Evidence, voting_rows
 from etcdtui.runtime.polling.unfinished import OperationWatcher
 from etcdtui.runtime.worker import Worker
 from etcdtui.tasks import Tasks, run_all
-
-if TYPE_CHECKING:
-    from etcdtui.model.copies import Side
-    from etcdtui.providers.offline.data_dir import StoredData
+lazy from etcdtui.etcd.values import prefix_range
+lazy from etcdtui.model.copies import Side
+lazy from etcdtui.ops.engine.node_data import stored_data
+lazy from etcdtui.ops.shared.copies.comparison import Effort
+lazy from etcdtui.ops.shared.copies.reading import CopyReader
+lazy from etcdtui.ops.shared.nodes.data_checks import unmounted
+lazy from etcdtui.providers.offline.data_dir import StoredData
+lazy from etcdtui.providers.offline.raft_log import short_id
+lazy from etcdtui.runtime.identify import note_process
 
 CHECK_INTERVAL = 300.0
 """Seconds between two checks in the background while nothing changes. Hosts log each sudo."""
@@ -112,8 +115,6 @@ class DataLossWatcher:
             return state.data_loss
         self._timeout = state.scaled(REQUEST_TIMEOUT)
         if depth == "thorough" or has_other_routes(state):
-            from etcdtui.runtime.identify import note_process
-
             note_process(state, self._reader_of)
         evidence = self._collect(state, depth)
         loss = evidence.loss()
@@ -148,8 +149,6 @@ class DataLossWatcher:
         names = evidence.emptied()
         if not (names or unread):
             return frozenset()
-        from etcdtui.ops.shared.nodes.data_checks import unmounted
-
         # No poll shows that the operator has put the data back.
         self._retry_soon()
         return frozenset(names - unmounted(self._provider, names).keys() | unread)
@@ -186,9 +185,6 @@ class DataLossWatcher:
         suspects = evidence.suspects()
         if not suspects or self._provider.data is None or self._provider.inspector.needs_helper_pod:
             return {}
-        from etcdtui.ops.shared.copies.comparison import Effort
-        from etcdtui.ops.shared.copies.reading import CopyReader
-
         compared: dict[str, Side] = {}
         reader = CopyReader(self._provider, evidence.state)
 
@@ -230,8 +226,6 @@ class DataLossWatcher:
         return False
 
     def _first_write(self, url: str) -> int:
-        from etcdtui.etcd.values import prefix_range
-
         with suppress(EtcdtuiError):
             page = self._reader_of(url).read_range(
                 *prefix_range(b""), self._timeout, revision=2, limit=1, keys_only=True, serializable=True
@@ -244,8 +238,6 @@ class DataLossWatcher:
     ) -> dict[str, StoredData | Unknown]:
         if not state.nodes:
             return {}
-        from etcdtui.ops.engine.node_data import stored_data
-
         disks: dict[str, StoredData | Unknown] = {}
         names = []
         has_pods = self._provider.inspector.needs_helper_pod
@@ -273,8 +265,6 @@ def _on_our_clock(disks: Mapping[str, StoredData]) -> dict[str, StoredData]:
     """Correct the start of each raft log by the measured clock of the member that has dated it."""
     if not disks:
         return {}
-    from etcdtui.providers.offline.raft_log import short_id
-
     offsets = {short_id(data.member_id): data.clock_offset for data in disks.values() if not data.empty}
     corrected = dict(disks)
     for name, data in disks.items():

@@ -1,7 +1,5 @@
 """Extends the watch of a diagnosis with the counters of the history and of earlier diagnoses."""
 
-from __future__ import annotations
-
 import contextlib
 import time
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Collects the evidence on all nodes in parallel. Only a diagnosis does that, never a poll."""
 
-from __future__ import annotations
-
 import contextlib
 import posixpath
 import re

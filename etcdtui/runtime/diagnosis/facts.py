@@ -3,13 +3,11 @@
 Every session creates a watcher, so the code that reads is imported only with the first read.
 """
 
-from __future__ import annotations
-
 import itertools
 import time
 from collections.abc import Callable
 from dataclasses import replace
-from typing import TYPE_CHECKING
+lazy import hashlib
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NotPermitted
@@ -17,10 +15,12 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.events import Severity
 from etcdtui.model.unknown import ABSENT
 from etcdtui.runtime.worker import Worker
-
-if TYPE_CHECKING:
-    from etcdtui.model.observed.facts import CertificateFact, ClusterFacts
-    from etcdtui.runtime.open_cluster import OpenCluster
+lazy from etcdtui.etcd.kubernetes import COMPACTION_KEY
+lazy from etcdtui.model.findings.settings import uncompacted_history
+lazy from etcdtui.model.observed.facts import CertificateFact, ClusterFacts, Role
+lazy from etcdtui.providers.settings.facts import HANDSHAKE_TIMEOUT, read_facts
+lazy from etcdtui.runtime.diagnosis.storage import read_storage
+lazy from etcdtui.runtime.open_cluster import OpenCluster
 
 FIRST_READ_DELAY = 2.0
 HANDSHAKE_INTERVAL = 30.0
@@ -55,8 +55,6 @@ class FactsWatcher:
 
     @property
     def _facts(self) -> ClusterFacts:
-        from etcdtui.model.observed.facts import ClusterFacts
-
         return self._last or ClusterFacts(valid_since=self._opened_at)
 
     def certificates(self) -> tuple[CertificateFact, ...]:
@@ -82,9 +80,6 @@ class FactsWatcher:
 
     def read(self, state: ClusterState, timeout: float) -> ClusterFacts:
         """Read all facts now, and return them in full."""
-        from etcdtui.providers.settings.facts import read_facts
-        from etcdtui.runtime.diagnosis.storage import read_storage
-
         self._read_at = self._checked_at = time.monotonic()
         self._read_state = _state_of(state)
         self._reload_credentials()
@@ -123,10 +118,6 @@ class FactsWatcher:
 
     def _serves_another_certificate(self, state: ClusterState) -> bool:
         """Check one member, each in turn: a handshake costs about as much CPU as a poll of the cluster."""
-        import hashlib
-
-        from etcdtui.providers.settings.facts import HANDSHAKE_TIMEOUT
-
         known = {
             (fact.url, fact.certificate.fingerprint) for fact in self._facts.certificates if fact.certificate
         }
@@ -146,8 +137,6 @@ class FactsWatcher:
 
     def _reload_credentials(self, *, force: bool = False) -> None:
         """Reload our own certificates if they may have been renewed: open connections never do."""
-        from etcdtui.model.observed.facts import Role
-
         stamp = self._credential_stamp()
         now = time.time()
         client_facts = (
@@ -161,10 +150,6 @@ class FactsWatcher:
 
     def _is_kubernetes(self, state: ClusterState) -> bool | None:
         """Return whether kube-apiserver compacts the store. Only asks if the store looks uncompacted."""
-        from etcdtui.etcd.kubernetes import COMPACTION_KEY
-        from etcdtui.model.findings.settings import uncompacted_history
-        from etcdtui.providers.settings.facts import HANDSHAKE_TIMEOUT
-
         leader = state.leader_row
         if leader is not None and uncompacted_history(state) is not None:
             try:
@@ -178,8 +163,6 @@ class FactsWatcher:
 
 def _state_of(state: ClusterState) -> object:
     """Return a value that changes when the facts should be read again."""
-    from etcdtui.model.findings.settings import uncompacted_history
-
     rows = [(row.name, row.endpoint, row.reading.answered, row.node is None) for row in state.rows]
     return rows, uncompacted_history(state) is None
 

@@ -1,7 +1,5 @@
 """Finds recently failed fixes, killed members and planned restarts in the stored plans, for a diagnosis."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from datetime import datetime
 from pathlib import Path

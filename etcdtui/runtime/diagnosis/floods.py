@@ -4,8 +4,6 @@ It counts the keys about four times, and each count delays writes by about 0.2 s
 within that cost, it may find only the kind and not the namespace.
 """
 
-from __future__ import annotations
-
 import time
 from collections import Counter
 from collections.abc import Iterator, Sequence

@@ -5,8 +5,6 @@ no error and ErrPermissionDenied are healthy; from 3.5.0 on the alarms are liste
 whichever member, makes the endpoint unhealthy.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from functools import partial

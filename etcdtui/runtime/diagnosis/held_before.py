@@ -3,8 +3,6 @@
 The file belongs to the profile and not to the cluster ID, which unrelated clusters can share.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from pathlib import Path
@@ -16,6 +14,7 @@ from etcdtui.config.state_file import read_record
 from etcdtui.debug_log import suppress
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.unknown import Unknown
+lazy from etcdtui.ops.engine.records import last_seen
 
 FORMAT = 1
 
@@ -70,8 +69,6 @@ def unreadable(state: ClusterState) -> list[str]:
     """Return a message for each record of the cluster's earlier data that cannot be read."""
     records = [_read(state), unreadable_owners(state.name), unreadable_owners(f"{state.cluster_id or 0:x}")]
     if paths.may_contain(paths.state_dir() / "members"):
-        from etcdtui.ops.engine.records import last_seen
-
         records += last_seen.unreadable(state.cluster_id or load(state).cluster_id, state)
     return [f"the cluster's earlier data is unknown: {r.reason}" for r in records if isinstance(r, Unknown)]
 

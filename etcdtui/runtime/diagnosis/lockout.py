@@ -1,7 +1,5 @@
 """Finds out whether etcd's authentication or settings lock Kubernetes' API servers out."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from etcdtui.debug_log import suppress

@@ -1,7 +1,5 @@
 """Extracts facts from the log of a member, which is untrusted text."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 

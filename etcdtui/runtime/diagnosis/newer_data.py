@@ -1,7 +1,5 @@
 """Finds copies of the data with writes that the serving cluster lacks."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from etcdtui.model.cluster import ClusterState

@@ -14,6 +14,8 @@ from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, EndpointS
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.unknown import Unknown
 from etcdtui.runtime.diagnosis.held_before import HeldBefore
+lazy from etcdtui.model.copies import OwnWrites, Proof
+lazy from etcdtui.providers.offline.data_dir import is_outvoted
 
 if TYPE_CHECKING:
     from etcdtui.model.copies import Side
@@ -123,9 +125,6 @@ class Evidence:
         return keepers
 
     def _keeps_writes(self, name: str, row: EndpointRow, data: StoredData) -> bool:
-        # Imported late, because the first frame reads no data directory.
-        from etcdtui.model.copies import OwnWrites, Proof
-
         writes = self.compared.get(name)
         if isinstance(writes, Proof):
             return False
@@ -163,9 +162,6 @@ class Evidence:
         return data.committed > now.raft_index or (is_older and (differs or row.member_id in self.absent))
 
     def _is_outvoted(self, data: StoredData) -> bool:
-        # Imported late, because `status` reads no data directory of a healthy cluster.
-        from etcdtui.providers.offline.data_dir import is_outvoted
-
         return is_outvoted(data, self.disks.values(), self._quorum)
 
     # -- comparing the cluster with its past -----------------------------------------------

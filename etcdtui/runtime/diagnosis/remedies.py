@@ -1,7 +1,5 @@
 """Asks the planner which remedy of a finding works in the current state. Nothing is executed."""
 
-from __future__ import annotations
-
 import copy
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace

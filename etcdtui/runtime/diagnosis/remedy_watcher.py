@@ -1,10 +1,7 @@
 """Keeps a console from offering remedies that the planner would refuse."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Hashable, Iterator
-from typing import TYPE_CHECKING
 
 from etcdtui.errors import OptionNeeded
 from etcdtui.model.cluster import ClusterState, Damage
@@ -13,9 +10,7 @@ from etcdtui.model.health import Remedy
 from etcdtui.providers.moment import one_moment
 from etcdtui.runtime.worker import Worker
 from etcdtui.tasks import Tasks
-
-if TYPE_CHECKING:
-    from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
+lazy from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
 
 RETRY_INTERVAL = 10.0
 """Seconds until a console plans a refused remedy again although the cluster looks the same."""

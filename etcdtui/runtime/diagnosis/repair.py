@@ -1,7 +1,5 @@
 """Decides from the data on the nodes whether someone has repaired an interrupted restore or recovery."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from etcdtui.model.cluster import ClusterState

@@ -1,7 +1,5 @@
 """Names the clients behind a finding about requests. etcd's metrics have no addresses, users or keys."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence

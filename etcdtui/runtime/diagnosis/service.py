@@ -1,31 +1,46 @@
 """The health checks, diagnosis and remedies of one session. Their code is imported on first use."""
 
-from __future__ import annotations
-
 import math
 import time
 from collections.abc import Callable, Sequence
 from contextlib import closing
 from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING
+lazy from pathlib import Path
 
 from etcdtui.model.cluster import ClusterState, Damage
 from etcdtui.runtime.diagnosis.facts import FactsWatcher
 from etcdtui.runtime.polling.poller import Poller
 from etcdtui.tasks import Tasks
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from etcdtui.model.clues.clue import Clue
-    from etcdtui.model.health import EndpointHealth, Finding, HealthReport
-    from etcdtui.model.observed.evidence import Evidence
-    from etcdtui.model.observed.facts import CertificateFact, ClusterFacts
-    from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
-    from etcdtui.runtime.diagnosis.remedy_watcher import RemedyWatcher
-    from etcdtui.runtime.diagnosis.watching import EarlyResults
-    from etcdtui.runtime.open_cluster import OpenCluster
+lazy from etcdtui.model.clues.clue import Clue
+lazy from etcdtui.model.clues.ranking import clues_of
+lazy from etcdtui.model.findings import findings as polled_findings
+lazy from etcdtui.model.findings.availability import with_slow_members
+lazy from etcdtui.model.findings.causes.incident import distinct_rows
+lazy from etcdtui.model.findings.causes.roots import without_conflicts
+lazy from etcdtui.model.findings.mounts import read_error
+lazy from etcdtui.model.health import EndpointHealth, Finding, HealthReport
+lazy from etcdtui.model.observed.evidence import Evidence
+lazy from etcdtui.model.observed.facts import CertificateFact, ClusterFacts
+lazy from etcdtui.providers.moment import end_moment, one_moment
+lazy from etcdtui.runtime.diagnosis import health
+lazy from etcdtui.runtime.diagnosis.earlier_traffic import watch_refusals, with_earlier_traffic
+lazy from etcdtui.runtime.diagnosis.evidence import collect
+lazy from etcdtui.runtime.diagnosis.failed_fixes import killed_members, read_failed_fixes, read_own_work
+lazy from etcdtui.runtime.diagnosis.health import COMMAND_TIMEOUT, DIAL_TIMEOUT, check_endpoints
+lazy from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
+lazy from etcdtui.runtime.diagnosis.remedy_watcher import RemedyWatcher
+lazy from etcdtui.runtime.diagnosis.request_clients import with_clients
+lazy from etcdtui.runtime.diagnosis.sources import FACTS_TIMEOUT, compare_data, investigate, with_crashes
+lazy from etcdtui.runtime.diagnosis.watching import (
+    PATIENCE,
+    EarlyResults,
+    outline,
+    read_while_watching,
+    slow_members,
+)
+lazy from etcdtui.runtime.open_cluster import OpenCluster
+lazy from etcdtui.runtime.polling.planned_work import with_known_stops
 
 
 def _without_fixes(findings: Sequence[Finding]) -> tuple[Finding, ...]:
@@ -53,7 +68,6 @@ class DiagnosisService:
 
     def watch_remedies(self) -> None:
         """Keep `ClusterState.refused_remedies` and `damaged_data` up to date from now on. Call it once."""
-        from etcdtui.runtime.diagnosis.remedy_watcher import RemedyWatcher
 
         def publish(refused: frozenset[str], damage: tuple[Damage, ...]) -> None:
             self._poller.configure(refused_remedies=refused, damaged_data=damage)
@@ -75,8 +89,6 @@ class DiagnosisService:
             timeout: seconds that an endpoint has to respond; by default etcdctl's timeouts, up to 7 s.
             on_result: called from another thread with each endpoint's result as soon as it is available.
         """
-        from etcdtui.runtime.diagnosis import health
-
         state = state or self._session.settled(fresh=True)
         limits = {
             "dial_timeout": min(timeout or math.inf, state.scaled(health.DIAL_TIMEOUT)),
@@ -108,11 +120,6 @@ class DiagnosisService:
         if on_result is not None:
             self._preview_health(on_result)
 
-        from etcdtui.model.findings.availability import with_slow_members
-        from etcdtui.providers.moment import one_moment
-        from etcdtui.runtime.diagnosis.earlier_traffic import watch_refusals
-        from etcdtui.runtime.diagnosis.watching import PATIENCE, read_while_watching, slow_members
-
         def examine(early: EarlyResults | None) -> HealthReport:
             with one_moment():
                 return self._examine(on_result or bool, on_findings, early, compare_data=compare_data)
@@ -136,8 +143,6 @@ class DiagnosisService:
 
     def _preview_health(self, on_result: Callable[[EndpointHealth], object]) -> None:
         """Check the endpoints of the last poll. The report repeats that, on the state that it judges."""
-        from etcdtui.runtime.diagnosis.health import COMMAND_TIMEOUT, DIAL_TIMEOUT, check_endpoints
-
         state = self._session.state()
         if state.pending:
             return
@@ -155,16 +160,6 @@ class DiagnosisService:
         *,
         compare_data: bool,
     ) -> HealthReport:
-        from etcdtui.model.findings import findings as polled_findings
-        from etcdtui.model.findings.causes.roots import without_conflicts
-        from etcdtui.providers.moment import end_moment
-        from etcdtui.runtime.diagnosis.earlier_traffic import with_earlier_traffic
-        from etcdtui.runtime.diagnosis.failed_fixes import killed_members, read_own_work
-        from etcdtui.runtime.diagnosis.request_clients import with_clients
-        from etcdtui.runtime.diagnosis.sources import investigate, with_crashes
-        from etcdtui.runtime.diagnosis.watching import outline
-        from etcdtui.runtime.polling.planned_work import with_known_stops
-
         self._session.fresh(compare_all=True)
         state = with_known_stops(self._session.settled(), self._session.state())
         if self._remedies is not None:
@@ -209,9 +204,6 @@ class DiagnosisService:
         return replace(report, findings=without_conflicts(planned), measures=tuple(state.measures.values()))
 
     def _read_data_and_facts(self, state: ClusterState) -> tuple[ClusterState, ClusterFacts]:
-        from etcdtui.model.findings.mounts import read_error
-        from etcdtui.providers.moment import end_moment
-
         unlocked_nodes = self._session.provider.inspector.unlocked_nodes
         unlocked_before = unlocked_nodes()
         with closing(Tasks("")) as tasks:
@@ -228,24 +220,15 @@ class DiagnosisService:
 
     def read_clues(self, state: ClusterState, findings: Sequence[Finding]) -> tuple[Clue, ...]:
         """Probe the nodes, and return the evidence that the findings do not explain. `run` includes it."""
-        from etcdtui.model.clues.ranking import clues_of
-        from etcdtui.runtime.diagnosis.evidence import collect
-        from etcdtui.runtime.diagnosis.failed_fixes import read_own_work
-
         facts = self._read_facts(state)
         work = read_own_work(self._plans_dir(), state)
         return clues_of(state, facts, collect(self._session, state, facts), findings, work)
 
     def _read_facts(self, state: ClusterState) -> ClusterFacts:
-        from etcdtui.model.findings.causes.incident import distinct_rows
-        from etcdtui.runtime.diagnosis.sources import FACTS_TIMEOUT
-
         return self._facts.read(replace(state, rows=distinct_rows(state)), state.scaled(FACTS_TIMEOUT))
 
     def compare_data(self) -> Finding:
         """Compare the data of all voters. This reads their whole databases."""
-        from etcdtui.runtime.diagnosis.sources import compare_data
-
         return self.plan_remedies([compare_data(self._session)], self._session.state())[0]
 
     def plan_remedies(
@@ -261,9 +244,6 @@ class DiagnosisService:
         return self._remedy_planner(state, changed_at).choose_all(findings)
 
     def _remedy_planner(self, state: ClusterState, changed_at: float = 0.0) -> RemedyPlanner:
-        from etcdtui.runtime.diagnosis.failed_fixes import read_failed_fixes
-        from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
-
         session = self._session
         failed = read_failed_fixes(self._plans_dir(), state, changed_at)
         return RemedyPlanner(

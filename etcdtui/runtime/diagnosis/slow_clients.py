@@ -1,7 +1,5 @@
 """Groups the slow requests in etcd's logs by client address and key range. Log lines are untrusted."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable, Mapping

@@ -1,7 +1,5 @@
 """The sources of facts beyond a poll: logs, data directories, member lists, earlier revisions."""
 
-from __future__ import annotations
-
 import json
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Reads whether the nodes' data disks are mounted, and whether they have data."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from functools import partial

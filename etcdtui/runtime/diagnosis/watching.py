@@ -1,7 +1,5 @@
 """Reads the nodes while a diagnosis watches the members, so that the two waits overlap."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from concurrent.futures import wait

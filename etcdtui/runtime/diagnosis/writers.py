@@ -1,7 +1,5 @@
 """Finds the key prefix with the most writes by watching all keys for a few seconds."""
 
-from __future__ import annotations
-
 import re
 import time
 from collections import Counter

@@ -5,15 +5,13 @@ counts, goes to one responding member (preferably a follower), and is a serializ
 Long operations are iterators, so the caller can stop early.
 """
 
-from __future__ import annotations
-
 import time
 from bisect import bisect_left
 from collections.abc import Generator, Iterator, Sequence
 from contextlib import closing
 from functools import partial
 from itertools import groupby
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from etcdtui.errors import EtcdError, EtcdtuiError, ProviderError, Refused, Unreachable
 from etcdtui.etcd.errors import is_compacted, is_future_revision, is_response_too_large
@@ -25,9 +23,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.views.key_tree import Entry, Size, Usage, UsageTree, WriteCount, Writes, child_of
 from etcdtui.runtime.keys.cursor import SHORT_RANGE_KEYS, UNKNOWN, Cursor, Sizes, is_before
 from etcdtui.tasks import Tasks, on_timeout
-
-if TYPE_CHECKING:
-    from etcdtui.runtime.open_cluster import OpenCluster
+lazy from etcdtui.runtime.open_cluster import OpenCluster
 
 TIMEOUT = 10.0
 ROWS = 1000

@@ -1,7 +1,5 @@
 """The latest changes that a watch has reported, in bounded memory."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections import deque

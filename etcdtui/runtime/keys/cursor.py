@@ -8,8 +8,6 @@ kept per depth: the number of slashes in a prefix and the number of bytes after 
 one namespace help to predict the pods of the next.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Finds the locks and elections of etcd's concurrency API among keys."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Sequence
 from typing import NamedTuple

@@ -4,8 +4,6 @@ A watch only signals that something has changed, and is closed at its first even
 after a pause. So a key that changes constantly costs one read per pause, and an idle key costs nothing.
 """
 
-from __future__ import annotations
-
 import heapq
 import threading
 import time

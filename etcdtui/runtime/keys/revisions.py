@@ -1,7 +1,5 @@
 """Reads keys as they were earlier: from a cluster's history or from a file. Maps times to revisions."""
 
-from __future__ import annotations
-
 import math
 import re
 import sqlite3

@@ -1,7 +1,5 @@
 """Chooses the member for requests about leases, users and roles."""
 
-from __future__ import annotations
-
 from etcdtui.errors import Unreachable
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.model.cluster import State

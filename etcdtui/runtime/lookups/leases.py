@@ -4,8 +4,6 @@ etcd lists only the IDs of its leases. Everything else takes a request for each 
 100,000 of them. So only the visible leases are read, unless the operator asks for all.
 """
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Sequence

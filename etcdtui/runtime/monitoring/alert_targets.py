@@ -1,7 +1,5 @@
 """Sends one alert to a command, a webhook, Alertmanager or a service of Apprise."""
 
-from __future__ import annotations
-
 import json
 import os
 import signal

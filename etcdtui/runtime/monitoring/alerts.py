@@ -1,7 +1,5 @@
 """Notifies the targets of a profile when a problem has lasted, and when it is resolved."""
 
-from __future__ import annotations
-
 import math
 import time
 from collections.abc import Mapping

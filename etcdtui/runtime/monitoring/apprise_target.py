@@ -1,7 +1,5 @@
 """Sends alerts through Apprise, and gives each its own incident in an on-call service."""
 
-from __future__ import annotations
-
 import hashlib
 import logging
 from importlib import import_module

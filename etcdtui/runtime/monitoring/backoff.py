@@ -1,7 +1,5 @@
 """The pauses between the attempts of a background job."""
 
-from __future__ import annotations
-
 import math
 import time
 

@@ -1,7 +1,5 @@
 """Saves the scheduled snapshots of a profile, and tracks the age of the last snapshot."""
 
-from __future__ import annotations
-
 import json
 import math
 import time

@@ -1,13 +1,11 @@
 """Defragments a cluster at intervals while `etcdtui record` runs."""
 
-from __future__ import annotations
-
 import json
 import math
 import time
 from collections.abc import Callable
 from pathlib import Path
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from etcdtui import paths
 from etcdtui.config.record_names import record_name
@@ -19,9 +17,7 @@ from etcdtui.model.verdict import judge
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.runtime.monitoring.backoff import Backoff
 from etcdtui.runtime.worker import report_internal_error
-
-if TYPE_CHECKING:
-    from etcdtui.runtime.session import Session
+lazy from etcdtui.runtime.session import Session
 
 _CHECK_INTERVAL = 1.0
 _FIRST_RETRY_DELAY = 300.0

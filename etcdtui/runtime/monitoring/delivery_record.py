@@ -1,7 +1,5 @@
 """The alerts that each target has received, in a file that all etcdtui processes of this user share."""
 
-from __future__ import annotations
-
 import contextlib
 import fcntl
 import json

@@ -1,7 +1,5 @@
 """Serves metrics for Prometheus: only the facts that etcd's own metrics lack."""
 
-from __future__ import annotations
-
 import contextlib
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping

@@ -4,8 +4,6 @@ A state is stored when it differs visibly from the previous one, and otherwise e
 `UNCHANGED_RECORD_INTERVAL` seconds. Several consoles may write to the file. Duplicates are skipped.
 """
 
-from __future__ import annotations
-
 import contextlib
 import math
 import os

@@ -1,7 +1,5 @@
 """Builds HTTP requests for URLs that may have a login, as curl takes them."""
 
-from __future__ import annotations
-
 from base64 import b64encode
 from urllib.parse import unquote_to_bytes, urlsplit
 from urllib.request import Request

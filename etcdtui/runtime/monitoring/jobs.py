@@ -1,7 +1,5 @@
 """Reports the jobs of `record` that fail, and alerts if that lasts. It needs no open cluster."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Mapping
 from enum import StrEnum

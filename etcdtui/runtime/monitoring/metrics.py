@@ -1,7 +1,5 @@
 """Scrapes the metrics of the endpoints and retains the scrapes that are needed to compute rates."""
 
-from __future__ import annotations
-
 import time
 from collections import Counter
 from collections.abc import Mapping

@@ -5,8 +5,6 @@ takes that answer for success, and that ID for the alert's, so its request to cl
 Source: https://docs.opsgenie.com/docs/alert-api
 """
 
-from __future__ import annotations
-
 import time
 from http import HTTPStatus
 from importlib import import_module

@@ -4,8 +4,6 @@ Each target has its own thread, so a failing target delays no other. The `Delive
 processes send each alert only once. If it cannot be written or read, the outbox relies on its memory.
 """
 
-from __future__ import annotations
-
 import math
 import threading
 import time

@@ -1,7 +1,5 @@
 """The content of an alert, and a target's answer to it."""
 
-from __future__ import annotations
-
 import re
 import time
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Loads chart data from an existing Prometheus server, which usually has a longer history than etcdtui."""
 
-from __future__ import annotations
-
 import json
 import math
 import re

@@ -1,7 +1,5 @@
 """Keeps the jobs of `record` running for one cluster. Each job fails alone, and is retried."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable

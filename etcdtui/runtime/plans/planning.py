@@ -1,7 +1,5 @@
 """Plans the actions of an open cluster, and asks the preconditions for their review."""
 
-from __future__ import annotations
-
 import time
 import uuid
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """Plans the rest of an interrupted plan or its undo, or dismisses it."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from etcdtui.debug_log import suppress

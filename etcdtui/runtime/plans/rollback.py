@@ -1,7 +1,5 @@
 """Takes back a failed or cancelled plan, if it would leave members stopped or a learner behind."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """An interrupted plan whose action is planned again."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import NamedTuple
 

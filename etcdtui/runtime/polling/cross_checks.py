@@ -5,8 +5,6 @@
 - Two endpoints report the same member ID: they are either two routes to one process, or two processes.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterator, Sequence
 from itertools import permutations
@@ -19,6 +17,7 @@ from etcdtui.model.state.quorum import quorum_of
 from etcdtui.runtime.polling.readings import is_proxy_list
 from etcdtui.runtime.polling.state import CrossCheckResults, Observed
 from etcdtui.tasks import parallel
+lazy from etcdtui.etcd.errors import is_permission_denied
 
 Connect = Callable[[str], EtcdReader]
 _GAP_ATTEMPTS = 3
@@ -164,8 +163,6 @@ def _read(known: Observed, connect: Connect, timeout: float) -> bool:
     try:
         connect(urls[0]).get(b"health", timeout)
     except EtcdError as error:
-        from etcdtui.etcd.errors import is_permission_denied
-
         # etcd checks permissions after the quorum has confirmed the read.
         return is_permission_denied(error)
     except EtcdtuiError:

@@ -1,7 +1,5 @@
 """Lists the results that a cluster state is still waiting for. A failed attempt counts as finished."""
 
-from __future__ import annotations
-
 import math
 from dataclasses import replace
 

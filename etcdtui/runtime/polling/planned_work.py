@@ -3,8 +3,6 @@
 The plans are read from their files, so a recorder or another console on this machine also knows about them.
 """
 
-from __future__ import annotations
-
 import math
 import threading
 import time
@@ -12,16 +10,17 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from pathlib import Path
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from etcdtui.debug_log import suppress
 from etcdtui.model.cluster import Activity, ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.state.quorum import is_healthy_voter, is_responding, voters_agree
-
-if TYPE_CHECKING:
-    from etcdtui.ops.engine.plan import Step
-    from etcdtui.ops.engine.records.store import StoredPlan
+lazy from etcdtui.ops.arguments.base import Trait
+lazy from etcdtui.ops.arguments.members import NodeDecommissioned, SetSize
+lazy from etcdtui.ops.arguments.nodes import KillNode
+lazy from etcdtui.ops.engine.plan import Outcome, Step
+lazy from etcdtui.ops.engine.records.store import PlanStore, StoredPlan
 
 ELECTION_TIMEOUT = 5.0
 """Seconds that enough responding voters may need to elect a leader before that counts as a failure."""
@@ -230,9 +229,6 @@ class _PlanFiles:
             # A plan has just finished.
             files = []
         if files != self._files:
-            # Imported here, because most consoles never see a plan.
-            from etcdtui.ops.engine.records.store import PlanStore
-
             self._stored = PlanStore(self._directory).entries()
             self._files = files
         return self._stored
@@ -240,8 +236,6 @@ class _PlanFiles:
 
 def _stopped_at(plans: Sequence[StoredPlan], row: EndpointRow) -> float:
     """Return the Unix time at which the last plan for a row has stopped it. 0 if it did something else."""
-    from etcdtui.ops.engine.plan import Outcome
-
     for entry in sorted(plans, key=lambda entry: entry.saved, reverse=True):
         if (cause := _cause(entry, row)) is None:
             continue
@@ -289,10 +283,6 @@ def _run_state(row: EndpointRow) -> RunState:
 
 def _begun(entry: StoredPlan) -> Iterator[tuple[Step, PlannedCause]]:
     """Yield the steps that stop, start or add a member and have begun, each with its own effect."""
-    from etcdtui.ops.arguments.base import Trait
-    from etcdtui.ops.arguments.members import NodeDecommissioned, SetSize
-    from etcdtui.ops.arguments.nodes import KillNode
-
     for index, (step, state) in enumerate(zip(entry.plan.steps, entry.states, strict=True)):
         # A kill simulates a crash, which should look like one.
         if state.mark not in ("begun", "done") or step.is_a(KillNode):
@@ -329,8 +319,6 @@ def _cause(entry: StoredPlan, row: EndpointRow) -> PlannedCause | None:
 
 
 def _applies(step: Step, row: EndpointRow) -> bool:
-    from etcdtui.ops.arguments.base import Trait
-
     if step.has(Trait.ALL_NODES) or (row.node is not None and row.node.is_named(step.node)):
         return True
     if row.member_id is not None and row.member_id == step.member:

@@ -1,7 +1,5 @@
 """Owns the polled state of one cluster: feeds events to `step`, and starts its reads and timers."""
 
-from __future__ import annotations
-
 import contextlib
 import math
 import random

@@ -1,13 +1,10 @@
 """The poller's connections and blocking reads. Each read becomes an `Observation`, even if it fails."""
 
-from __future__ import annotations
-
 import os
 import threading
 import time
 from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING
 
 from etcdtui.errors import CertificateRefused, EtcdtuiError, LoginRefused, NotPermitted, ProviderError
 from etcdtui.etcd.api import EtcdReader
@@ -30,9 +27,7 @@ from etcdtui.runtime.polling.state import (
     Value,
 )
 from etcdtui.runtime.worker import report_internal_error
-
-if TYPE_CHECKING:
-    from etcdtui.runtime.monitoring.metrics import MetricsReader
+lazy from etcdtui.runtime.monitoring.metrics import MetricsReader
 
 SESSION_CLOSED = "the connection to the cluster has been closed"
 
@@ -111,8 +106,6 @@ class ClusterReader:
                 return self._scrape(source.url, timeout, is_silent=known.readings[source.url].timed_out)
 
     def _scrape(self, url: str, timeout: float, *, is_silent: bool) -> Metrics:
-        from etcdtui.runtime.monitoring.metrics import MetricsReader
-
         scraper = self._scrapers.setdefault(url, MetricsReader())
         scraper.read(url, self.api(url), timeout, is_silent=is_silent)
         return Metrics(scraper.measures().get(url), scraper.errors.get(url, ""))

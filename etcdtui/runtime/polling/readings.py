@@ -1,7 +1,5 @@
 """Pure functions that derive readings, alarms, revisions and the endpoints to poll."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Collection, Container, Iterable, Mapping

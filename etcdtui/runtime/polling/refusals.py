@@ -4,8 +4,6 @@ etcd logs every rejected handshake and login, so they must not be retried on eve
 credential files trigger a retry immediately. Remote credentials are reloaded on each retry.
 """
 
-from __future__ import annotations
-
 import time
 from dataclasses import dataclass, replace
 

@@ -6,8 +6,6 @@ status responses, because listing them is a raft proposal and monitoring must no
 nodes can run a script on every host, so some ticks skip it. A caller's `not_before` overrides the intervals.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterable
 

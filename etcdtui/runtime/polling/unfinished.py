@@ -1,27 +1,32 @@
 """Sorts the records on the nodes and the plans of this account into unfinished operations and advice."""
 
 # Most sessions see neither a record nor a plan, and so need none of the late imports.
-# ruff: noqa: PLC0415
-
-from __future__ import annotations
 
 import os
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from functools import lru_cache
 from pathlib import Path
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
+lazy from datetime import datetime
 
 from etcdtui import paths
 from etcdtui.errors import StoreError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.unfinished import OperationRecord, merge_records
 from etcdtui.providers.base import Provider, file_stamp
-
-if TYPE_CHECKING:
-    from etcdtui.ops.engine.records.store import StoredPlan
-    from etcdtui.ops.engine.resume import InterruptedPlan
-
+lazy from etcdtui.model.state.repair import (
+    has_same_processes,
+    has_traces,
+    is_seen_repaired,
+    is_whole,
+    may_be_cause,
+)
+lazy from etcdtui.ops.engine.records.lookup import belongs_to
+lazy from etcdtui.ops.engine.records.store import PlanStore, StoredPlan
+lazy from etcdtui.ops.engine.resume import InterruptedPlan, as_interrupted
+lazy from etcdtui.ops.shared.interrupted.as_record import may_have_stopped_members, record_of
+lazy from etcdtui.runtime.diagnosis.repair import is_data_repaired
 
 MAX_PREPARATION = 3600
 """The seconds after which a plan that has stopped no member is taken to have died."""
@@ -48,13 +53,11 @@ class OperationWatcher:
         unfinished: tuple[OperationRecord, ...] = ()
         outdated: tuple[OperationRecord, ...] = ()
 
-        for record, may_be_cause in _operations(state, plans):
-            from etcdtui.model.state.repair import has_traces, is_seen_repaired
-
+        for record, is_suspect in _operations(state, plans):
             is_checked = (record.plan, state.leadership) in self._repaired
             if is_checked or is_seen_repaired(state, record) or was_seen_repaired(plans, record.plan):
                 outdated += (replace(record, is_repaired=True),)
-            elif may_be_cause or (not record.replaces_data and has_traces(state, record)):
+            elif is_suspect or (not record.replaces_data and has_traces(state, record)):
                 unfinished += (record,)
             else:
                 outdated += (record,)
@@ -65,8 +68,6 @@ class OperationWatcher:
 
     def check(self, state: ClusterState) -> None:
         """Look for a repair in the data, and store it, so that the record explains no later outage."""
-        from etcdtui.model.state.repair import is_seen_repaired, is_whole
-
         plans = self._plans()
         repaired = set()
         for record in (*state.unfinished, *state.outdated_records):
@@ -75,8 +76,6 @@ class OperationWatcher:
 
             is_repaired = is_seen_repaired(state, record)
             if record.replaces_data and not is_repaired:
-                from etcdtui.runtime.diagnosis.repair import is_data_repaired
-
                 is_repaired = is_data_repaired(self._provider, state, record)
                 if is_repaired:
                     repaired.add((record.plan, state.leadership))
@@ -88,10 +87,6 @@ class OperationWatcher:
 
 def _may_be_preparing(state: ClusterState, record: OperationRecord) -> bool:
     """Return whether the cluster may be whole only because another account's plan has yet to stop it."""
-    from datetime import datetime
-
-    from etcdtui.model.state.repair import has_same_processes
-
     if record.is_own or not has_same_processes(state, record):
         return False
     try:
@@ -123,8 +118,6 @@ def _operations(state: ClusterState, plans: Path) -> Iterator[_Operation]:
     running: set[str] = set()
     interrupted: dict[str, InterruptedPlan] = {}
     for file in _plan_files(plans):
-        from etcdtui.ops.engine.records.lookup import belongs_to
-
         stamp = file_stamp(file)
         if (entry := _read_plan(file, stamp)) is None:
             continue
@@ -143,21 +136,15 @@ def _operations(state: ClusterState, plans: Path) -> Iterator[_Operation]:
     recorded = {record.plan for record in on_nodes}
     for plan in sorted(interrupted.values(), key=lambda plan: (plan.is_mid_rebuild, plan.started)):
         if plan.id not in recorded:
-            from etcdtui.ops.shared.interrupted.as_record import may_have_stopped_members, record_of
-
             record = record_of(plan)
             yield _Operation(record, may_have_stopped_members(plan, record, state))
 
     for record in merge_records(on_nodes):
-        from etcdtui.model.state.repair import may_be_cause
-
         yield _Operation(record, may_be_cause(state, record))
 
 
 @lru_cache(maxsize=32)
 def _read_plan(file: Path, _stamp: tuple[int, ...]) -> StoredPlan | None:
-    from etcdtui.ops.engine.records.store import PlanStore
-
     try:
         return PlanStore(file.parent).get(file.stem)
     except StoreError:
@@ -166,9 +153,6 @@ def _read_plan(file: Path, _stamp: tuple[int, ...]) -> StoredPlan | None:
 
 @lru_cache(maxsize=16)
 def _read_interrupted(file: Path, stamp: tuple[int, ...]) -> InterruptedPlan | None:
-    from etcdtui.ops.engine.records.store import PlanStore
-    from etcdtui.ops.engine.resume import as_interrupted
-
     entry = _read_plan(file, stamp)
     if entry is None:
         return None

@@ -1,10 +1,7 @@
 """Builds a `ClusterState` from the poller's state. Pure, like `step`."""
 
-from __future__ import annotations
-
 from collections.abc import Container
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from etcdtui.errors import NotYet, ProviderError
 from etcdtui.model.cluster import NODES_TIMEOUT, ClusterState, Reading, Route, State, with_revision
@@ -14,9 +11,7 @@ from etcdtui.runtime.polling.pending import mark_pending
 from etcdtui.runtime.polling.readings import SLOW_HINT, alarms_in, current_revision, lost
 from etcdtui.runtime.polling.state import NEVER, Observed, PollerState, PollTopic, Source
 from etcdtui.runtime.polling.step import older_than
-
-if TYPE_CHECKING:
-    from etcdtui.model.monitoring.measures import Measures
+lazy from etcdtui.model.monitoring.measures import Measures
 
 MAX_METRICS_AGE = 12.0
 """Seconds for which a scrape shows that a member is only slow. A console scrapes every 5 seconds."""

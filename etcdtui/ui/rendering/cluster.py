@@ -1,7 +1,5 @@
 """Renders the cluster state as table cells and text lines."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from functools import cache

@@ -1,7 +1,5 @@
 """Fits the columns of a table to the screen."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Formats groups of findings as lines, for the health check and the main screen."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from etcdtui.model.findings import PLANNED_WORK

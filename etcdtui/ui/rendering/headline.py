@@ -1,10 +1,8 @@
 """Summarizes a cluster's worst problem for the header, with the action that fixes it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import lru_cache
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.next_step import Missing
@@ -13,9 +11,10 @@ from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize
 from etcdtui.model.verdict import Verdict, judge
 from etcdtui.ui.rendering.spans import Line, Span
-
-if TYPE_CHECKING:
-    from etcdtui.model.health import Finding
+lazy from etcdtui.model.findings import explained_verdict, findings
+lazy from etcdtui.model.findings.codes import Code
+lazy from etcdtui.model.findings.rules import is_lasting, ranked
+lazy from etcdtui.model.health import Finding
 
 CHECKS_IMPLIED_BY_DOWN_MEMBERS = frozenset({"quorum", "members", "leader agreement"})
 """Checks whose findings are skipped while members are down, because the headline already covers them."""
@@ -87,8 +86,6 @@ def _worst(state: ClusterState) -> Headline | None:
     if not verdict.serves:
         return None
     if any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()):
-        from etcdtui.model.findings.codes import Code
-
         remedy = next((f.remedy for f in _problems(state) if f.code is Code.ALARM_NOSPACE), "")
         return Headline("writes rejected: database full", Severity.CRITICAL, remedy)
     candidates = [f for f in _news(state) if not down or f.check not in CHECKS_IMPLIED_BY_DOWN_MEMBERS]
@@ -105,8 +102,6 @@ def _is_operation_first(state: ClusterState) -> bool:
     """Return whether an unfinished operation is the most urgent problem."""
     if not state.unfinished:
         return False
-    from etcdtui.model.findings.codes import Code
-
     return _problems(state)[0].code is Code.OPERATION_UNFINISHED
 
 
@@ -114,8 +109,6 @@ def shown_verdict(state: ClusterState) -> Verdict:
     """Return the verdict. The checks are imported only once a member needs an explanation."""
     if not judge(state).rows(*_DOWN):
         return judge(state)
-    from etcdtui.model.findings import explained_verdict
-
     return explained_verdict(state)
 
 
@@ -140,17 +133,11 @@ def _outage(state: ClusterState, verdict: Verdict, down: Sequence[Missing]) -> H
 
 
 def _problems(state: ClusterState) -> tuple[Finding, ...]:
-    # Imported late, because the first frame has no findings yet.
-    from etcdtui.model.findings import findings
-    from etcdtui.model.findings.rules import ranked
-
     return ranked(findings(state))
 
 
 def _news(state: ClusterState) -> list[Finding]:
     """Return the problems, except for the lasting remarks. Those are left to the health check."""
-    from etcdtui.model.findings.rules import is_lasting
-
     return [finding for finding in _problems(state) if not is_lasting(finding)]
 
 

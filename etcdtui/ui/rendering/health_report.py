@@ -1,7 +1,5 @@
 """Formats a health report: the items of its list, the page behind each item, and its tables."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The lines that preview a prefix, its locks and its leases in the key browser."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator
 

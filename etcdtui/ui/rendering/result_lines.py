@@ -1,7 +1,5 @@
 """Renders the summary at the end of a plan, for the notification and the progress panel."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """The text of a plan's review in the console."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterator, Sequence
 from itertools import groupby

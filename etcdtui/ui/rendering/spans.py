@@ -1,7 +1,5 @@
 """Styled text: measuring, truncating, wrapping and coloring."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """The difference between two values, as short lines in which every changed byte is visible."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Iterator, Sequence

@@ -29,11 +29,12 @@ from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.screens.plan_panel import PlanPanel
 from etcdtui.ui.widgets.listing import Entry
 from etcdtui.ui.widgets.waits import CLOCK_INTERVAL, Wait
+lazy from etcdtui.ops.engine.action import Prompt
+lazy from etcdtui.ops.engine.runner import Progress
+lazy from etcdtui.ui.widgets.long_input import LongInput
 
 if TYPE_CHECKING:
-    from etcdtui.ops.engine.action import Prompt
     from etcdtui.ops.engine.resume import InterruptedPlan
-    from etcdtui.ops.engine.runner import Progress
 
 _SWITCH = ("no", "yes")
 
@@ -92,9 +93,6 @@ class Form(Panel[dict[str, str]]):
         width = max(map(len, labels), default=0) + 2
         for index, prompt in enumerate(self._prompts):
             if prompt.is_long:
-                # A text area is slow to import, and few forms have one.
-                from etcdtui.ui.widgets.long_input import LongInput  # noqa: PLC0415
-
                 yield Label(Content(labels[index]), classes="field")
                 yield LongInput(sanitize(prompt.proposal), f"field-{index}")
                 continue

@@ -1,9 +1,7 @@
 """The panel that saves the open cluster as a profile."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
-from typing import TYPE_CHECKING, cast
+from typing import cast
 
 from textual.app import ComposeResult
 from textual.widgets import Input
@@ -16,9 +14,7 @@ from etcdtui.ui.console import Console
 from etcdtui.ui.rendering.spans import Line, Span
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.threads import run
-
-if TYPE_CHECKING:
-    from etcdtui.runtime.fleet import Fleet
+lazy from etcdtui.runtime.fleet import Fleet
 
 _EXPLANATION: Line = (Span("Its snapshots and history follow. No password is saved."),)
 

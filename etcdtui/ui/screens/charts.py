@@ -1,14 +1,12 @@
 """Charts of a member's metrics over time."""
 
-from __future__ import annotations
-
 import math
 import time
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import partial
 from itertools import groupby
 from statistics import median
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from textual.binding import Binding
 
@@ -20,9 +18,7 @@ from etcdtui.ui.console import AboutMember, Console
 from etcdtui.ui.rendering.spans import Line, Span, fitted, spread, width_of
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.threads import load, run
-
-if TYPE_CHECKING:
-    from etcdtui.runtime.monitoring.history import History
+lazy from etcdtui.runtime.monitoring.history import History
 
 LIMITS = {"fsync": 0.01, "db_commit": 0.025}
 """Latency thresholds in seconds, by chart key. Above them, etcd's documentation calls a disk too slow."""

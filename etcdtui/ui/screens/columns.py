@@ -1,7 +1,5 @@
 """Panel for choosing, ordering and sorting by the columns of the endpoint table."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from textual.binding import Binding

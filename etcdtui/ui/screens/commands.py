@@ -1,11 +1,9 @@
 """The command palette. `:` runs an action or opens a view by its name or a synonym."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from textual.app import ComposeResult
 from textual.binding import Binding
@@ -16,9 +14,7 @@ from etcdtui.ui.rendering.spans import Span
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.widgets.filter import FilterField
 from etcdtui.ui.widgets.listing import Entry
-
-if TYPE_CHECKING:
-    from etcdtui.ops.engine.action import Action
+lazy from etcdtui.ops.engine.action import Action
 
 SYNONYMS: Mapping[str, str] = {
     "action.start-node": "up boot run",

@@ -1,7 +1,5 @@
 """The panel with all details of a member."""
 
-from __future__ import annotations
-
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.state.availability import reason_of
 from etcdtui.model.state.space import space_of

@@ -1,7 +1,5 @@
 """The health check: a list of findings, each with a page of details and a fix."""
 
-from __future__ import annotations
-
 import shlex
 import time
 from collections.abc import Sequence

@@ -1,10 +1,7 @@
 """The help panel, which lists the key bindings."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby
-from typing import TYPE_CHECKING
 
 from textual.binding import Binding
 
@@ -14,9 +11,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.ui.keymap import GROUPS, KEYS, NOT_IN_PALETTE, format_key
 from etcdtui.ui.rendering.spans import Line, Span, width_of
 from etcdtui.ui.screens.panel import Panel
-
-if TYPE_CHECKING:
-    from etcdtui.ops.engine.action import Action
+lazy from etcdtui.ops.engine.action import Action
 
 COLUMN_WIDTH = 38
 """Width in cells of a column of short entries. Two fit into 80 cells."""

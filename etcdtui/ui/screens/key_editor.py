@@ -1,7 +1,5 @@
 """The editor for a key's value, with its conflict screen and the form for a new key."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Literal
 

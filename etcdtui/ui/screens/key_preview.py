@@ -1,7 +1,5 @@
 """The pane of the key browser that follows the selected key or prefix."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from itertools import islice
 from typing import Any

@@ -1,10 +1,8 @@
 """Key space reports: space used by prefix, write rates by prefix, and a live watch."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterator, Sequence
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
 from textual.app import ComposeResult
 
@@ -26,10 +24,8 @@ from etcdtui.ui.screens.lists.base import ListAction, ListColumn, ListScreen
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.widgets.feed import Feed
 from etcdtui.ui.widgets.tables import Grid, Lines
-
-if TYPE_CHECKING:
-    from etcdtui.runtime.session import Session
-    from etcdtui.ui.console import Console
+lazy from etcdtui.runtime.session import Session
+lazy from etcdtui.ui.console import Console
 
 WRITE_COUNT_WINDOW = 10.0
 """Length of the period in which writes are counted, in seconds."""

@@ -1,7 +1,5 @@
 """Screens for a single key: its value, older revisions and diffs, and the ways into its editor."""
 
-from __future__ import annotations
-
 import base64
 from collections.abc import Callable
 from typing import NamedTuple

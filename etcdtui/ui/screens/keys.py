@@ -1,7 +1,5 @@
 """The key browser, which shows key prefixes as a tree."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import islice
 

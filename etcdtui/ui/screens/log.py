@@ -1,7 +1,5 @@
 """Log viewer."""
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_right
 from collections.abc import Sequence

@@ -1,11 +1,9 @@
 """The main screen: header, endpoint table, details, member list and timeline."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
@@ -30,9 +28,7 @@ from etcdtui.ui.widgets.filter import FilterField
 from etcdtui.ui.widgets.tables import Grid, Lines
 from etcdtui.ui.widgets.timeline import Timeline
 from etcdtui.ui.widgets.waits import Wait
-
-if TYPE_CHECKING:
-    from etcdtui.providers.setup.vacancy import Vacancy
+lazy from etcdtui.providers.setup.vacancy import Vacancy
 
 PANES = ("endpoints", "members", "timeline")
 HEADER_LINES = 2

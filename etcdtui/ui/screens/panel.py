@@ -1,7 +1,5 @@
 """Base class of all modal panels."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any, ClassVar, Protocol, cast
 

@@ -1,17 +1,13 @@
 """Base class of the panels that show a plan."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, cast
+from typing import cast
 
 from etcdtui.model.views.member_names import SAME_NAMES
 from etcdtui.ui.rendering.spans import Line, Span
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.widgets.listing import Entry
-
-if TYPE_CHECKING:
-    from etcdtui.ui.console import Console
+lazy from etcdtui.ui.console import Console
 
 
 class PlanPanel[T](Panel[T]):

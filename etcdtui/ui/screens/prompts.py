@@ -1,7 +1,5 @@
 """The panels that ask for a password, a host key or a choice."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from textual.app import ComposeResult

@@ -1,7 +1,5 @@
 """The confirmation shown when quitting would stop clusters that the console started."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import Protocol, runtime_checkable
 

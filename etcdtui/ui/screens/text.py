@@ -1,7 +1,5 @@
 """A scrolling view for large amounts of untrusted text, and a base class for screens that use it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import ClassVar, cast
 

@@ -1,7 +1,5 @@
 """The panel that lists named values and copies them."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 

@@ -5,8 +5,6 @@ typing, especially in tmux, which waits up to half a second for the second key. 
 distinguished, so both are parsed as Alt+y, and `InputApp` treats an unbound Alt+key as Esc.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

@@ -4,8 +4,6 @@ A transparent screen caches its picture of the screens below it. After a change,
 top screen's picture. With a screen in between, the top one would redraw from that screen's old picture.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from textual.screen import Screen

@@ -5,8 +5,6 @@ queue fills up and the event loop blocks forever, even on SIGHUP. The loop also 
 accepts no output, for example in a stopped tmux.
 """
 
-from __future__ import annotations
-
 import errno
 import os
 import re

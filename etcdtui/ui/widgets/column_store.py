@@ -1,7 +1,5 @@
 """Stores the user's column choice between launches."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

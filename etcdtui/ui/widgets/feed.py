@@ -1,19 +1,15 @@
 """Passes items from a reader thread to the console in batches, at a limited rate."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.ui.threads import post, run
 from etcdtui.ui.widgets.waits import Wait, waiting
-
-if TYPE_CHECKING:
-    from etcdtui.ui.screens.text import Sheet
+lazy from etcdtui.ui.screens.text import Sheet
 
 
 class Feed[T]:

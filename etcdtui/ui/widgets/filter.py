@@ -1,7 +1,5 @@
 """The filter input that `/` opens."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from textual.widgets import Input

@@ -1,7 +1,5 @@
 """Wrapped text, or a list of entries with a cursor; both can be filtered."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

@@ -1,12 +1,10 @@
 """A bounded, non-blocking buffer of log lines between the reader thread and the screen."""
 
-from __future__ import annotations
-
 import re
 import threading
 from collections import Counter, deque
 from collections.abc import Iterable, Mapping
-from typing import TYPE_CHECKING, Protocol, runtime_checkable
+from typing import Protocol, runtime_checkable
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.starts import parse_time
@@ -15,9 +13,6 @@ from etcdtui.model.redaction import without_secrets
 from etcdtui.model.text import sanitize
 from etcdtui.providers.parts.reading import Logs
 from etcdtui.tasks import Tasks
-
-if TYPE_CHECKING:
-    pass
 
 MAX_LOG_LINES = 20_000
 """Older lines are dropped."""

@@ -1,7 +1,5 @@
 """A field for one line of text that is wider than the terminal."""
 
-from __future__ import annotations
-
 from textual import events
 from textual.message import Message
 from textual.widgets import TextArea

@@ -1,7 +1,5 @@
 """The part of a review that is known before all checks are in."""
 
-from __future__ import annotations
-
 from textual.widgets import Static
 
 from etcdtui.model.notes import NoteKind

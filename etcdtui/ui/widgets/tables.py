@@ -5,8 +5,6 @@ refresh). Its cursor is a coordinate, so it lands on another member when rows ar
 DataTables also account for a tenth of the time to the first frame.
 """
 
-from __future__ import annotations
-
 from bisect import bisect
 from collections.abc import Callable, Sequence
 from itertools import accumulate, zip_longest

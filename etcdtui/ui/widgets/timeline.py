@@ -1,7 +1,5 @@
 """The timeline pane, in which the routine events of a plan are folded into one entry."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace

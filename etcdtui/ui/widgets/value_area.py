@@ -1,7 +1,5 @@
 """A text area for untrusted values, with highlighting for JSON and YAML."""
 
-from __future__ import annotations
-
 import re
 
 from rich.text import Text

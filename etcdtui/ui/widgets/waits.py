@@ -1,7 +1,5 @@
 """Shows the subject and the duration of each wait."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager

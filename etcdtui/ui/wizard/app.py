@@ -1,7 +1,5 @@
 """The bootstrap wizard: edits a draft, runs preflight checks in the background and shows a review."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import Any, ClassVar, Protocol

@@ -1,7 +1,5 @@
 """Pages of the wizard: fields, member table, messages."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from textual.app import ComposeResult

@@ -1,7 +1,5 @@
 """A colleague who repairs the cluster without etcdtui, and knows nothing of its interrupted plan."""
 
-from __future__ import annotations
-
 import contextlib
 from random import Random
 

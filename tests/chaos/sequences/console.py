@@ -3,8 +3,6 @@
 The processes are forked from one that has imported etcdtui, because the imports cost more than most commands.
 """
 
-from __future__ import annotations
-
 import json
 import multiprocessing
 import os

@@ -1,7 +1,5 @@
 """Writes keys, and checks the invariants about data with nothing but etcdctl."""
 
-from __future__ import annotations
-
 import base64
 import itertools
 import json

@@ -3,8 +3,6 @@
 The operator accepts a loss of data only if the cluster is down, and no other printed command has helped.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import re

@@ -1,7 +1,5 @@
 """Reads a review as an operator does."""
 
-from __future__ import annotations
-
 import math
 import re
 

@@ -1,7 +1,5 @@
 """Selects the sequences of a run, plays them and prints the results."""
 
-from __future__ import annotations
-
 import argparse
 import os
 import time

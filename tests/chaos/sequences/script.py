@@ -1,7 +1,5 @@
 """Derives the events of a sequence from its seed."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from enum import StrEnum

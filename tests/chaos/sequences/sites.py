@@ -1,7 +1,5 @@
 """The colleague's access to the nodes of each provider: a shell, systemctl or kubectl."""
 
-from __future__ import annotations
-
 import base64
 import contextlib
 import copy

@@ -1,7 +1,5 @@
 """The losses that the judge excuses. The members are scripted, so this proves nothing about etcd."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.chaos.sequences import review

@@ -1,7 +1,5 @@
 """Sequences that once lost writes or left the cluster down, and the judge that must notice that."""
 
-from __future__ import annotations
-
 import pickle
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """The varied writes that follow each of the judge's numbered keys."""
 
-from __future__ import annotations
-
 import contextlib
 from random import Random
 

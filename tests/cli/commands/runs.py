@@ -1,7 +1,5 @@
 """Runs commands, and reads their results."""
 
-from __future__ import annotations
-
 import argparse
 import json
 import subprocess

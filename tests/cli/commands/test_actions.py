@@ -1,7 +1,5 @@
 """The start, stop, restart and kill commands on a real cluster: guards, exit codes and audit records."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """`adopt` saves a running cluster as a profile. The SSH and Kubernetes cases are tested in the labs."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

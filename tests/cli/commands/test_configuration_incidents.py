@@ -1,7 +1,5 @@
 """Incidents with certificates, settings and members that do not start, staged on real etcd."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -1,7 +1,5 @@
 """``render cronjob``: the job's command works, and the job has no Kubernetes permissions."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """The command `diagnose` on real members. The incidents of the documentation are in test_incidents.py."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Plays the drills and the demo in the real console, in tmux at 80x24. etcdctl judges the result."""
 
-from __future__ import annotations
-
 import base64
 import json
 import os

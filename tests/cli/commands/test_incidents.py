@@ -1,7 +1,5 @@
 """Stages the incident table of tests/cli/incidents.md on real etcd; see `tests.cli.incidents`."""
 
-from __future__ import annotations
-
 import ast
 import contextlib
 import json

@@ -1,7 +1,5 @@
 """The console on a pty. However it exits, its nodes are stopped unless asked to keep them."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import pty
@@ -185,7 +183,7 @@ def test_advice_in_the_console_selects_the_open_cluster(cli: Cli, monkeypatch, a
     """The name of a cluster that is given by flags is not a profile."""
     apps = []
     monkeypatch.setattr("etcdtui.cli.commands.launch.in_terminal", lambda _instead, run: run())
-    monkeypatch.setattr("etcdtui.ui.app.run_console", lambda app: apps.append(app) or 0)
+    monkeypatch.setattr("etcdtui.cli.commands.launch.run_console", lambda app: apps.append(app) or 0)
     assert cli.here("launch", *arguments.split()).returncode == 0
     finding = warning("settings", "wrong", manual=run("run", Command("restart", ("n1",))))
     *_, advice = finding_lines([finding], str, apps[0].session.target.split())

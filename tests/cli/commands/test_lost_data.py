@@ -1,7 +1,5 @@
 """Members lose their disks and found an empty cluster with the same IDs. Uses real etcd processes."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -1,7 +1,5 @@
 """Resuming and undoing plans whose process was killed with SIGKILL, and saving plans to files."""
 
-from __future__ import annotations
-
 import json
 import os
 import shlex

@@ -1,7 +1,5 @@
 """The command lines that `health` and `diagnose` suggest."""
 
-from __future__ import annotations
-
 import shlex
 from dataclasses import replace
 

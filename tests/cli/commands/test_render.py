@@ -1,7 +1,5 @@
 """``render`` prints the bootstrap files and warns about weak settings."""
 
-from __future__ import annotations
-
 from tests.cli.command import Cli
 from tests.config.files import SSH
 

@@ -1,7 +1,5 @@
 """Tests the Markdown report."""
 
-from __future__ import annotations
-
 import html
 import re
 

@@ -1,7 +1,5 @@
 """Tests the output of `etcdtui rights`. The Kubernetes lab tests that these roles are sufficient."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

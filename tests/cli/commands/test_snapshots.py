@@ -1,7 +1,5 @@
 """Tests saving and verifying snapshots of a real cluster from the command line."""
 
-from __future__ import annotations
-
 import json
 import os
 import signal

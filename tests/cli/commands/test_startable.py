@@ -1,7 +1,5 @@
 """A restart does not stop a real member whose start would be refused."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import shutil

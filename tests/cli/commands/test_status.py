@@ -1,7 +1,5 @@
 """Runs `status`, `members` and `health` on a real cluster and checks output, JSON and exit codes."""
 
-from __future__ import annotations
-
 import json
 import os
 import signal

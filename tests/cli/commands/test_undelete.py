@@ -1,7 +1,5 @@
 """Deleted keys of a real cluster come back, from its history and from a snapshot; others stay as they are."""
 
-from __future__ import annotations
-
 import json
 import re
 import time

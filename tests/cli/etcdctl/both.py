@@ -1,7 +1,5 @@
 """Runs a command with etcdctl and with etcdtui."""
 
-from __future__ import annotations
-
 import contextlib
 import io
 import os

@@ -3,8 +3,6 @@
 The output formats are those of etcdctl 3.6, regardless of the cluster's version.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

@@ -1,7 +1,5 @@
 """`etcdtui ctl` parses command lines like etcdctl. The real etcdctl is the reference."""
 
-from __future__ import annotations
-
 import json
 import os
 import random

@@ -1,7 +1,5 @@
 """`diagnose` in a terminal. tests/incidents/test_screens.py renders the recorded incidents."""
 
-from __future__ import annotations
-
 import re
 import shlex
 import sys

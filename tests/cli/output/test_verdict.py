@@ -1,7 +1,5 @@
 """The problems that make `status` and `wait` fail."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """Shell completion and the man page."""
 
-from __future__ import annotations
-
 import json
 import os
 import pty

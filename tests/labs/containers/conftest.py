@@ -1,7 +1,5 @@
 """Fixtures for the container lab. Each test gets new hosts."""
 
-from __future__ import annotations
-
 import contextlib
 
 import pytest

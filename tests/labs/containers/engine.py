@@ -1,7 +1,5 @@
 """Unpacks Debian's Docker, Compose and Podman into the cache. It installs and starts nothing."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 

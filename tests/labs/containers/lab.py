@@ -1,7 +1,5 @@
 """Boots the hosts h1, h2 and h3, and runs commands on them and on the operator's machine."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """The ways in which people run etcd in containers."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from tests.labs.containers.lab import IMAGE, OPERATOR, Lab

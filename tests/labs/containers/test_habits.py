@@ -1,7 +1,5 @@
 """Containers as people run them: with entrypoint scripts, and without root."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Every operation on each layout. The engine and the image's etcdctl judge the results."""
 
-from __future__ import annotations
-
 import sys
 
 import pytest

@@ -1,7 +1,5 @@
 """Several projects on a host, failing containers, and the changes that are left to the operator."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 import sys

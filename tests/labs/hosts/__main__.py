@@ -1,7 +1,5 @@
 """``python -m tests.labs.hosts build|up|down|status``."""
 
-from __future__ import annotations
-
 import sys
 import time
 

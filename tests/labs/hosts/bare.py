@@ -1,7 +1,5 @@
 """Fixtures for bootstrap tests: up to five hosts without etcd, a release tarball and a private DNS server."""
 
-from __future__ import annotations
-
 import contextlib
 import tarfile
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Builds and caches the Debian tree (debootstrap) that every lab machine uses as its overlay base."""
 
-from __future__ import annotations
-
 import fcntl
 import os
 import shutil

@@ -1,7 +1,5 @@
 """An etcd cluster on the lab's nodes, run by systemd, as a static pod, or as a manually started process."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path

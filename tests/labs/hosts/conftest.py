@@ -1,7 +1,5 @@
 """Fixtures for the hosts lab. It starts once per session, and stops at the end unless it was already up."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

@@ -5,8 +5,6 @@ distribution's source. That of k0s was compared with k0s 1.34.3. The API server 
 whatever the state of etcd.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 The Kubernetes lab builds the kubelet and the images. There is no API server, so mirror pods are not tested.
 """
 
-from __future__ import annotations
-
 import io
 import json
 import shutil

@@ -1,7 +1,5 @@
 """Five machines on two networks. The nodes are reachable only through the jump host."""
 
-from __future__ import annotations
-
 import contextlib
 import fcntl
 import os

@@ -1,7 +1,5 @@
 """Runs a real etcd with the files that third-party installers use, as found in each project's source."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 

@@ -1,7 +1,5 @@
 """Layouts that run etcd in docker, containerd and podman containers. See `layouts_pods` for static pods."""
 
-from __future__ import annotations
-
 from tests.labs.hosts import nerdctl
 from tests.labs.hosts.layouts import Layout
 

@@ -1,7 +1,5 @@
 """An imitation of OpenShift's static pod under a real kubelet. It proves nothing about its operator."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import partial
 

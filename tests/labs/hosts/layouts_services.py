@@ -1,7 +1,5 @@
 """Layouts that run etcd directly on the host: under systemd units, under supervisors, or manually."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from tests.labs.hosts import clusters

@@ -1,7 +1,5 @@
 """A lab machine: a systemd-nspawn container that boots systemd on an overlay of the base tree."""
 
-from __future__ import annotations
-
 import contextlib
 import hashlib
 import os

@@ -1,7 +1,5 @@
 """Builds nerdctl, the containerd client, once from the Go module proxy, because Debian does not ship it."""
 
-from __future__ import annotations
-
 import fcntl
 import os
 import shutil

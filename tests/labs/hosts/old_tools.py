@@ -1,7 +1,5 @@
 """Wrappers that make every lab host reject the options that systemd 219 (CentOS 7) does not support."""
 
-from __future__ import annotations
-
 TOOLS = ("systemctl", "journalctl", "timedatectl")
 SCRIPT = r"""#!/bin/sh
 # Stands before a program of systemd and refuses what that of systemd 219 has not. It proves nothing of what

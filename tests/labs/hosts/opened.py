@@ -1,7 +1,5 @@
 """Opens a session on the lab's cluster, as a console would, and waits for expected states."""
 
-from __future__ import annotations
-
 import contextlib
 import threading
 import time

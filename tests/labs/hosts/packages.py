@@ -1,7 +1,5 @@
 """Debian packages for individual lab machines, downloaded once and unpacked into a running machine."""
 
-from __future__ import annotations
-
 import fcntl
 import subprocess
 from pathlib import Path

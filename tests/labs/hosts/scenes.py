@@ -1,7 +1,5 @@
 """Setups and checks that several tests on hosts share."""
 
-from __future__ import annotations
-
 import contextlib
 import copy
 import json

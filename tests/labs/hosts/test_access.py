@@ -1,7 +1,5 @@
 """Ways to access hosts: passwords, an agent, several jump hosts, and running on the jump host itself."""
 
-from __future__ import annotations
-
 import hmac
 import os
 import subprocess

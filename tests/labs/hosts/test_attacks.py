@@ -1,7 +1,5 @@
 """Tests that neither users nor root on an etcd host can abuse a console that logs in with root access."""
 
-from __future__ import annotations
-
 import subprocess
 from collections.abc import Iterator
 from contextlib import closing, contextmanager

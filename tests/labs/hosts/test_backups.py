@@ -1,7 +1,5 @@
 """Tests restoring a cluster from object storage onto hosts with empty disks."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Bootstraps a cluster on real hosts behind a jump host, with systemd, a tarball and TLS."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

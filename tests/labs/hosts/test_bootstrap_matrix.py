@@ -4,8 +4,6 @@ Twelve combinations cover every pair of values. A normal run includes only the c
 covers. To run all: ``pytest -m hosts --matrix tests/labs/hosts/test_bootstrap_matrix.py``.
 """
 
-from __future__ import annotations
-
 import contextlib
 import time
 import urllib.request

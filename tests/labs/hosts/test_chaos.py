@@ -1,7 +1,5 @@
 """Runs a seeded selection of the cases of ``make chaos PROVIDER=hosts``."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from random import Random
 

@@ -1,7 +1,5 @@
 """Certificates and settings on real hosts: findings, the check before a restart, and a crash-looping unit."""
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 
 import pytest

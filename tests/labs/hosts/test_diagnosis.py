@@ -1,7 +1,5 @@
 """Tests findings that need information from the member's host."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.cli.command import Cli

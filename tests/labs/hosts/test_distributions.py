@@ -1,7 +1,5 @@
 """Watches and controls the stand-ins for k3s, RKE2 and k0s. Nothing here ran against the real ones."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

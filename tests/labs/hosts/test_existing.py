@@ -1,7 +1,5 @@
 """Tests the lifecycle of a cluster bootstrapped with systemd, TLS and authentication."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path

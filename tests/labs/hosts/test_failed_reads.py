@@ -1,7 +1,5 @@
 """A sample of `make failed-reads` on hosts: the full run of each situation, and the reads that did harm."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Starts leave the administrator's files alone, and `harden` changes them after a review."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

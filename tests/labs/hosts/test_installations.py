@@ -1,7 +1,5 @@
 """Upgrades etcd under a writer where a package owns the binary, and where it is a plain file."""
 
-from __future__ import annotations
-
 import contextlib
 import hashlib
 import re

@@ -5,8 +5,6 @@ A test creates the cluster unless the previous one has left it healthy, so ``-k`
 sets another size.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

@@ -1,7 +1,5 @@
 """All node actions on common third-party etcd setups. Each must either work or be refused up front."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 from dataclasses import replace

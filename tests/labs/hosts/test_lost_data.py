@@ -1,7 +1,5 @@
 """A host that has lost its data is not started as its old member, with any service manager."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

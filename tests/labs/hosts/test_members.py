@@ -1,7 +1,5 @@
 """Adding and removing members on real hosts under write load. Every acknowledged write is read back."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace

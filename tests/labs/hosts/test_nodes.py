@@ -1,7 +1,5 @@
 """Node operations on real hosts: every service manager, logs, drift, TLS and upgrades."""
 
-from __future__ import annotations
-
 import shlex
 import threading
 import time

@@ -1,7 +1,5 @@
 """Outages on real hosts. Each must be reported accurately within two polls and recover automatically."""
 
-from __future__ import annotations
-
 import contextlib
 import sys
 import time

@@ -1,7 +1,5 @@
 """Planned work on real hosts must not look like a failure."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.labs.hosts.opened import opened

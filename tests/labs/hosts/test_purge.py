@@ -1,7 +1,5 @@
 """Finds the client of expensive reads and purges its keys on three members, over SSH."""
 
-from __future__ import annotations
-
 import shlex
 
 import pytest

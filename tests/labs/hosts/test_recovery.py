@@ -1,7 +1,5 @@
 """Restores and quorum recoveries on real hosts with every service manager. The data is read back."""
 
-from __future__ import annotations
-
 import shutil
 import threading
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """Upgrades on bootstrapped hosts: the release is installed first, and no node is stopped needlessly."""
 
-from __future__ import annotations
-
 import functools
 import hashlib
 import http.server

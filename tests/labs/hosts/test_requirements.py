@@ -1,7 +1,5 @@
 """Missing prerequisites on a new host are reported before the membership changes."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

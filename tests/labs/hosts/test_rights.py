@@ -1,7 +1,5 @@
 """An account that has only the sudo permissions printed by `etcdtui rights` can operate a cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

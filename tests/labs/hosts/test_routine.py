@@ -1,7 +1,5 @@
 """A few days of ``make routine``."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

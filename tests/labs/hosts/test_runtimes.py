@@ -1,7 +1,5 @@
 """A static pod under a fake kubelet. It proves nothing about CRI-O or Docker but these two traits."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Salvages the only member of a cluster while systemd restarts it in a loop."""
 
-from __future__ import annotations
-
 import copy
 
 import pytest

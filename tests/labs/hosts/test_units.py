@@ -1,7 +1,5 @@
 """Compares our parsing of generated unit files with the command that systemd and the shell really run."""
 
-from __future__ import annotations
-
 import random
 import re
 import shlex

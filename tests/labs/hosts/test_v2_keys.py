@@ -1,7 +1,5 @@
 """v2 keys survive every plan that rebuilds a cluster of Debian's etcd. The console has no etcd of its own."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.cli.command import Cli

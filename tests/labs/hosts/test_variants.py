@@ -1,7 +1,5 @@
 """Actions work with BusyBox, other login shells, strict umasks and /tmp mounted noexec, or are refused."""
 
-from __future__ import annotations
-
 from contextlib import closing
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Each kind of fault on one, two and three SSH hosts. etcdctl on the jump host judges every surface."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 from functools import partial

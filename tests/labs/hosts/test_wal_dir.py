@@ -1,7 +1,5 @@
 """The data operations on real hosts whose members have a ``--wal-dir``. The data is read back."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

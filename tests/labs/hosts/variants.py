@@ -1,7 +1,5 @@
 """Gives lab hosts other tools, login shells, umasks and mount options. They remain Debian with systemd."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor

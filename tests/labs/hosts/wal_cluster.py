@@ -3,8 +3,6 @@
 A bind mount stands in for a disk. It forces copies and survives a reboot, but has no size of its own.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from tests.labs.hosts.clusters import DATA, MANIFEST_FILE, LabCluster

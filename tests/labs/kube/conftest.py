@@ -1,7 +1,5 @@
 """Shared fixtures for the Kubernetes lab, and a test order that keeps all workers busy."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator
 from pathlib import Path

@@ -3,8 +3,6 @@
 Run it with ``python -m tests.labs.kube.cycles``.
 """
 
-from __future__ import annotations
-
 import argparse
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Stands in for Argo CD and Flux with a server-side apply. It proves nothing about their controllers."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 from collections.abc import Callable

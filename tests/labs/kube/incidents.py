@@ -1,7 +1,5 @@
 """A plain StatefulSet to stage incidents on, and an operator who follows the printed advice."""
 
-from __future__ import annotations
-
 import contextlib
 import re
 import shlex

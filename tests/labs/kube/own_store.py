@@ -1,7 +1,5 @@
 """The etcd of the lab's API server, and its objects."""
 
-from __future__ import annotations
-
 import fcntl
 from collections.abc import Iterator
 from typing import Any

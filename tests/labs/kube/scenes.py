@@ -1,7 +1,5 @@
 """Setups and checks that several tests on Kubernetes share."""
 
-from __future__ import annotations
-
 import base64
 import contextlib
 from collections.abc import Iterator

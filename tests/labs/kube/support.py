@@ -1,7 +1,5 @@
 """Helpers for the Kubernetes provider's tests: providers and sessions in a test namespace."""
 
-from __future__ import annotations
-
 import contextlib
 import fcntl
 import json

@@ -1,7 +1,5 @@
 """A pod is deleted only if the API server would admit it again."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Adopting an existing StatefulSet creates a profile that can open and change it, but not render it."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

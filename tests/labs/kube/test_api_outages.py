@@ -1,7 +1,5 @@
 """During API server outages, no member is reported as down, and the console recovers automatically."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import re

@@ -1,7 +1,5 @@
 """Bootstrap of a StatefulSet with TLS in a real Kubernetes, including interruption after every step."""
 
-from __future__ import annotations
-
 import json
 import time
 from dataclasses import replace

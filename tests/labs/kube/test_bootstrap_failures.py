@@ -1,7 +1,5 @@
 """A bootstrap that is refused or never becomes healthy reports the reason and applies nothing partially."""
 
-from __future__ import annotations
-
 import shlex
 import threading
 from concurrent.futures import ThreadPoolExecutor

@@ -4,8 +4,6 @@ Nine combinations cover every pair of values. A normal run includes only one com
 covers. To run all of them: ``pytest --matrix tests/labs/kube/test_bootstrap_matrix.py``.
 """
 
-from __future__ import annotations
-
 import itertools
 import time
 from pathlib import Path

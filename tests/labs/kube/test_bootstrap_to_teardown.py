@@ -1,7 +1,5 @@
 """One cluster's lifecycle: bootstrap, scale, lose a pod with its PVC, restore and tear down."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

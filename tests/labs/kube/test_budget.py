@@ -1,7 +1,5 @@
 """The PodDisruptionBudget of a bootstrapped StatefulSet tracks the number of voters at every step."""
 
-from __future__ import annotations
-
 import shlex
 from dataclasses import replace
 from pathlib import Path

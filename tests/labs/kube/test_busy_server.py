@@ -1,7 +1,5 @@
 """A busy API server during a plan. The 429 responses are injected, and all other responses are real."""
 
-from __future__ import annotations
-
 import threading
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """TLS to real pods: hostname verification, and loading the client certificate from a Secret."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """The settings of real pods are checked before a restart."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Kubernetes runs the CronJob from ``render cronjob``, and a snapshot arrives in object storage."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Third-party StatefulSet variants on a real Kubernetes under write load. No write may be lost."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator, Mapping
 from functools import partial

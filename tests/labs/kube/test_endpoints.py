@@ -1,7 +1,5 @@
 """Reaching etcd in a real Kubernetes: the displayed state matches kubectl, and tunnels are private."""
 
-from __future__ import annotations
-
 import base64
 import contextlib
 import json

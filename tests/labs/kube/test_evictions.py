@@ -1,7 +1,5 @@
 """Pods that are evicted through the Eviction API in the middle of a plan."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any

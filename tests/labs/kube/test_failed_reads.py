@@ -1,7 +1,5 @@
 """A sample of `make failed-reads` on pods: a second etcd, a missing Secret, and a terminating pod."""
 
-from __future__ import annotations
-
 import contextlib
 
 import pytest

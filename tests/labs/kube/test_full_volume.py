@@ -1,7 +1,5 @@
 """A full PVC: the node shows etcd's error message, and the member recovers once there is space."""
 
-from __future__ import annotations
-
 import contextlib
 import subprocess
 from collections.abc import Iterator

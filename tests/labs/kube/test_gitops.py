@@ -1,7 +1,5 @@
 """Plans on a StatefulSet that Argo CD or Flux manages, with a sync between two steps."""
 
-from __future__ import annotations
-
 import signal
 from collections.abc import Callable
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Interrupted restores on real pods, after someone has tried to repair the StatefulSet with kubectl."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Restarting, stopping, starting and killing real pods, within the limits of a StatefulSet."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

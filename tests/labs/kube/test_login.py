@@ -1,7 +1,5 @@
 """A token that expires while the console is open, so that the real API server rejects it."""
 
-from __future__ import annotations
-
 import json
 from datetime import UTC, datetime, timedelta
 from pathlib import Path

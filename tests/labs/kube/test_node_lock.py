@@ -1,7 +1,5 @@
 """The node lock in Kubernetes, which is a Lease. Tested with two consoles and a real StatefulSet."""
 
-from __future__ import annotations
-
 from unittest.mock import Mock
 
 import pytest

@@ -1,7 +1,5 @@
 """Volumes that were rolled back or emptied while all pods were stopped must not outvote the newest volume."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

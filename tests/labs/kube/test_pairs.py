@@ -7,8 +7,6 @@ The default run covers a few pairs. ``pytest --matrix tests/labs/kube/test_pairs
 takes about ten hours. Add ``--part 1/20`` to run a twentieth.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import random

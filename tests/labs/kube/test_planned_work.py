@@ -1,7 +1,5 @@
 """Planned work on a real Kubernetes must not look like a failure."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.labs.kube.support import console_on

@@ -1,7 +1,5 @@
 """etcdtui works as a kubectl plugin."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """A ResourceQuota that blocks a scale-up: the Kubernetes error is shown and the plan can be undone."""
 
-from __future__ import annotations
-
 import threading
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A pod that has lost its data is replaced by a new member on a new volume."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Restores and quorum recoveries on the PVCs of real pods, including interrupted plans."""
 
-from __future__ import annotations
-
 import json
 from contextlib import ExitStack
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests the Roles that `etcdtui rights` prints, using a service account that has no other permissions."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Salvages the only member of a cluster from the PVC of a pod in CrashLoopBackOff."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

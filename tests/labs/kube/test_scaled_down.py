@@ -1,7 +1,5 @@
 """StatefulSets whose replicas were lowered with kubectl, so that members have a volume but no pod."""
 
-from __future__ import annotations
-
 import contextlib
 from pathlib import Path
 

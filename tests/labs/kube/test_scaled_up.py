@@ -1,7 +1,5 @@
 """`scale` finishes or reverts a ``kubectl scale``, and `cleanup` deletes the PVCs that remain."""
 
-from __future__ import annotations
-
 import shlex
 from pathlib import Path
 

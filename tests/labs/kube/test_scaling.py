@@ -1,7 +1,5 @@
 """Scaling a real StatefulSet with learners must leave no stray members and no stale data."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

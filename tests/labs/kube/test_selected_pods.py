@@ -1,7 +1,5 @@
 """etcd in a Deployment and in bare pods is watched and backed up, but not stopped."""
 
-from __future__ import annotations
-
 import contextlib
 from pathlib import Path
 

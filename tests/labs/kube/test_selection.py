@@ -1,7 +1,5 @@
 """Selecting an etcd cluster from several candidates in the console, including static pods."""
 
-from __future__ import annotations
-
 import json
 import os
 import time

@@ -1,7 +1,5 @@
 """Scaling and repairing a real StatefulSet whose pods register their own members."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

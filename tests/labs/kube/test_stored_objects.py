@@ -1,7 +1,5 @@
 """Compares our decoding of objects in the control plane's etcd with the API server's own output."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

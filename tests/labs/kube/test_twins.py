@@ -1,7 +1,5 @@
 """One manifest in two namespaces: equal IDs, with one state directory and one backup location."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from pathlib import Path

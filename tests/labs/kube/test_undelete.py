@@ -1,7 +1,5 @@
 """Objects that were deleted through the API of a real Kubernetes come back, and stay."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from pathlib import Path

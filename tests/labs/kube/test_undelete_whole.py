@@ -1,7 +1,5 @@
 """A whole namespace comes back from history, a snapshot and a stopped member, encrypted secrets too."""
 
-from __future__ import annotations
-
 import base64
 import json
 import os

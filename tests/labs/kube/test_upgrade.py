@@ -1,7 +1,5 @@
 """Image upgrades, one pod at a time. An image that cannot be pulled takes down only one pod."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Upgrades pod images from 3.4 to 3.7 and downgrades them to 3.5 under write load."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

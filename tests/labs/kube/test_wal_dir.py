@@ -3,8 +3,6 @@
 The lab's BusyBox has no flock, so this proves nothing about the locks.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

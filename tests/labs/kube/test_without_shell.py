@@ -1,7 +1,5 @@
 """With an image that has no shell, a PVC is deleted only with a proof or with --accept-data-loss."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 

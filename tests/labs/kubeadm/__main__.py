@@ -1,7 +1,5 @@
 """``python -m tests.labs.kubeadm build|up [3]|down``. `up` needs a namespace without a default route."""
 
-from __future__ import annotations
-
 import sys
 
 from tests.labs.hosts.base import can_run, is_isolated

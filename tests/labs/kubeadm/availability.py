@@ -1,7 +1,5 @@
 """Samples every API server from the jump host, more often than kubectl could be started."""
 
-from __future__ import annotations
-
 import base64
 import contextlib
 import ctypes

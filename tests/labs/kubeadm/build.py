@@ -1,7 +1,5 @@
 """Builds the overlay layer of a kubeadm host: containerd, Kubernetes and the images, but no etcd."""
 
-from __future__ import annotations
-
 import fcntl
 import os
 import shutil

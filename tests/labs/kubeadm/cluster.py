@@ -1,7 +1,5 @@
 """A Kubernetes cluster of one or three control planes, with kubectl as the judge of each API server."""
 
-from __future__ import annotations
-
 import contextlib
 import shutil
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Runs etcdtui against the kubeadm lab as a sudo user, through the jump host."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 import time

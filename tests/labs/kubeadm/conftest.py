@@ -1,7 +1,5 @@
 """Fixtures for the kubeadm lab. Each test gets the cluster as kubeadm left it, and may leave it broken."""
 
-from __future__ import annotations
-
 import os
 
 import pytest

@@ -1,7 +1,5 @@
 """Installs this checkout and its Python on a lab machine, which has no Python, and runs etcdtui there."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import subprocess

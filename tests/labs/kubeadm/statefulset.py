@@ -1,7 +1,5 @@
 """An etcd StatefulSet with one pod on each node of `Workers`. kubectl and etcdctl judge it."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

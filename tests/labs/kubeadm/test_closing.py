@@ -1,7 +1,5 @@
 """Exit code 0 means that kubectl works, and changes that would lock the API servers out are refused."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import re

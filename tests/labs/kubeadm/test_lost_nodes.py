@@ -1,7 +1,5 @@
 """StatefulSets on three kubelets, one of which is powered off, cut off from the API server, or drained."""
 
-from __future__ import annotations
-
 import json
 import re
 

@@ -1,7 +1,5 @@
 """Changes members and their addresses. kubeadm must still be able to manage the control planes."""
 
-from __future__ import annotations
-
 import contextlib
 import ctypes
 import json

@@ -1,7 +1,5 @@
 """Stop, start, restart and settings under a real kubelet. kubectl must work when a command returns."""
 
-from __future__ import annotations
-
 import shutil
 
 from tests.labs.kubeadm.availability import watched

@@ -1,7 +1,5 @@
 """A static pod of another cluster is never mistaken for the member, whether or not the member is present."""
 
-from __future__ import annotations
-
 import pytest
 
 from etcdtui.errors import EtcdtuiError

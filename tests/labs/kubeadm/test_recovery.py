@@ -1,7 +1,5 @@
 """Restore, salvage and recover-quorum on real control planes."""
 
-from __future__ import annotations
-
 import json
 import re
 import signal

@@ -1,7 +1,5 @@
 """etcdtui on the node itself, without sshd, and through the API server with --static-pods."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 import sys

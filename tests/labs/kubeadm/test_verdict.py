@@ -1,7 +1,5 @@
 """Each kind of fault on one, two and three kubelets. etcdctl judges every surface."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -4,8 +4,6 @@ n1 is also the control plane, so only n2 and n3 can fail. The tests reach the AP
 directly, and serve the cluster's DNS.
 """
 
-from __future__ import annotations
-
 import base64
 import contextlib
 import json

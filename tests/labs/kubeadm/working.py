@@ -1,7 +1,5 @@
 """Checks that a control plane works."""
 
-from __future__ import annotations
-
 import json
 
 from tests.support.waiting import wait_until

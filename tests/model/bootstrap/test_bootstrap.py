@@ -1,7 +1,5 @@
 """Bootstrap plans: validation, and the etcd settings that are generated from them."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

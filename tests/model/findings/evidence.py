@@ -1,7 +1,5 @@
 """Evidence about a failing member."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from etcdtui.etcd.log_groups import group_warnings

@@ -1,7 +1,5 @@
 """Cluster states for the checks."""
 
-from __future__ import annotations
-
 import dataclasses
 from typing import Any
 

@@ -1,7 +1,5 @@
 """A finding names an action only as a `Remedy` or in an `Instruction`, where the planner can check it."""
 
-from __future__ import annotations
-
 import ast
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """A failed start that no rule explains shows its facts. They are data here, so no probe is tested."""
 
-from __future__ import annotations
-
 import random
 
 import pytest

@@ -1,7 +1,5 @@
 """Findings for constructed cluster states: each check passing, and each way it can fail."""
 
-from __future__ import annotations
-
 import dataclasses
 from typing import Any
 

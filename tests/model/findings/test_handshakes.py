@@ -1,7 +1,5 @@
 """The logs of a recorded incident are replaced: db-2 has no leader, and db-0 and db-1 serve."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from datetime import UTC, datetime

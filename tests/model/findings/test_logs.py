@@ -1,7 +1,5 @@
 """Findings from member logs, in the formats of etcd 3.4, newer etcd versions and systemd."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from datetime import UTC, datetime

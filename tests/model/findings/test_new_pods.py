@@ -1,7 +1,5 @@
 """A pod that is starting, terminating or stopped has not failed, and is not offered for replacement."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """The warning about voters that share a machine."""
 
-from __future__ import annotations
-
 import pytest
 
 from etcdtui.model.findings.placement import placement

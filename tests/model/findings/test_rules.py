@@ -1,7 +1,5 @@
 """The table of rules is complete, ranked by urgency, and identical in the documentation."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 from pathlib import Path

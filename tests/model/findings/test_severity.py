@@ -1,7 +1,5 @@
 """Severity follows the impact, and a cause shows its values. The facts are data, so no probe is tested."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -3,8 +3,6 @@
 The properties and the lines are those of systemd 252.
 """
 
-from __future__ import annotations
-
 import gzip
 import json
 import re

@@ -1,7 +1,5 @@
 """Tests decoding stored Kubernetes objects into their JSON shape, and reading their identity."""
 
-from __future__ import annotations
-
 import json
 
 from etcdtui.model.kubernetes.objects import (

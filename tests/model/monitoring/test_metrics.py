@@ -1,7 +1,5 @@
 """Tests parsing the metrics of real members, and the values derived from two scrapes."""
 
-from __future__ import annotations
-
 import time
 import urllib.request
 from dataclasses import replace

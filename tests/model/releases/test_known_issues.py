@@ -1,7 +1,5 @@
 """All known issues of a version are shown, and new clusters default to a version without any."""
 
-from __future__ import annotations
-
 import pytest
 
 from etcdtui.model.bootstrap.plan import KubeBootstrap, planned_version, problems

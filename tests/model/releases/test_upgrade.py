@@ -1,7 +1,5 @@
 """The preconditions from etcd's upgrade and downgrade guides, checked on constructed cluster states."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests the table of settings that etcd versions refuse or ignore, also against the real binaries."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests parsing and ordering version strings."""
 
-from __future__ import annotations
-
 import pytest
 
 from etcdtui.model.releases.versions import minor_version, parse_version, version_key

@@ -1,7 +1,5 @@
 """Effective settings. The real etcd decides which of them prevent a start."""
 
-from __future__ import annotations
-
 import subprocess
 
 import pytest

@@ -1,7 +1,5 @@
 """The command line of a temporary etcd."""
 
-from __future__ import annotations
-
 import subprocess
 
 import pytest

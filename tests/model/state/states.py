@@ -1,7 +1,5 @@
 """Cluster states over time."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState, RunState

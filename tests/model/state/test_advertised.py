@@ -1,7 +1,5 @@
 """A member that advertises a loopback URL and cannot be queried is shown as unknown, not down."""
 
-from __future__ import annotations
-
 import pytest
 
 from etcdtui.model.cluster import ClusterState, Member, Reading, State

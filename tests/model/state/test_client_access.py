@@ -1,7 +1,5 @@
 """The rules for admitting an API server. The kubeadm lab checks them against a real one."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

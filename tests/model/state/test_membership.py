@@ -1,7 +1,5 @@
 """Tests the predicted refusals of etcd. tests/runtime/test_membership.py checks them against a real etcd."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 

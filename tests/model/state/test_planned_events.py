@@ -1,7 +1,5 @@
 """A state that a running plan has caused is no warning in the timeline."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests the quorum arithmetic and which rows count as voters."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

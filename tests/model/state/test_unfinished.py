@@ -1,7 +1,5 @@
 """The record of unfinished operations is untrusted text."""
 
-from __future__ import annotations
-
 import json
 import random
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Sample texts and Kubernetes objects."""
 
-from __future__ import annotations
-
 import json
 import random
 

@@ -1,7 +1,5 @@
 """Computing the changed cells between two rendered tables."""
 
-from __future__ import annotations
-
 from hypothesis import given
 from hypothesis import strategies as st
 

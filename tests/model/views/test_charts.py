@@ -1,7 +1,5 @@
 """Charts stay flat while values change only insignificantly."""
 
-from __future__ import annotations
-
 import pytest
 
 from etcdtui.model.views.charts import CHARTS, latest, sparkline, steady

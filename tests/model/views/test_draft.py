@@ -1,7 +1,5 @@
 """Editing a value as text keeps untouched bytes, finds syntax errors, and merges concurrent changes."""
 
-from __future__ import annotations
-
 import random
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests displaying manually encoded values: Kubernetes objects, JSON, text, bytes and hostile input."""
 
-from __future__ import annotations
-
 import json
 import random
 import time

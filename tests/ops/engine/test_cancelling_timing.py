@@ -1,7 +1,5 @@
 """Tests that cancelling a plan at any point never leaves a previously running node stopped."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """For every kind of step: when a resume repeats it, and what an undo reverts. The states are made up."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

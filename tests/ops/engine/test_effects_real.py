@@ -1,7 +1,5 @@
 """Plans on real etcd that are interrupted before and after each of their steps."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.consoles import cluster, console, do, done, members, prepare, ready

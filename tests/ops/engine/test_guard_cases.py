@@ -1,7 +1,5 @@
 """Tests each guard's boundary cases: when it refuses, and whether the refusal can be overridden."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

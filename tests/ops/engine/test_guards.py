@@ -1,7 +1,5 @@
 """Tests the guards' messages, and that no guard allows a loss of quorum."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 

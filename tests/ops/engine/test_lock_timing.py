@@ -1,7 +1,5 @@
 """Tests the change lock with expiring leases, lost responses and competing consoles."""
 
-from __future__ import annotations
-
 import os
 import re
 import threading

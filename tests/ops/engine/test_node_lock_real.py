@@ -1,7 +1,5 @@
 """The node lock, which works while etcd is down. Tested across processes with real members."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 import time

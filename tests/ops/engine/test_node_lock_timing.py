@@ -1,7 +1,5 @@
 """The node lock when another console holds it or takes it over, or when it cannot be queried."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests when an executor uses the last poll. The scripted cluster does not prove that the poller dates it."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

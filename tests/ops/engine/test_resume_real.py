@@ -3,8 +3,6 @@
 Uses real etcd and several consoles.
 """
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager

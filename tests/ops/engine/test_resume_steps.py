@@ -1,7 +1,5 @@
 """The steps that resume and undo derive from an interrupted plan."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Retries of planning, with a fake clock. They do not prove that a real cluster recovers in that time."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from types import SimpleNamespace
 

@@ -1,7 +1,5 @@
 """The plan runner with real etcd processes: normal operations, refusals and failures."""
 
-from __future__ import annotations
-
 import socket
 import threading
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """The runner's behavior when an event occurs at an exact point in a plan. Uses a fake cluster and clock."""
 
-from __future__ import annotations
-
 import itertools
 import re
 from collections.abc import Callable, Iterator

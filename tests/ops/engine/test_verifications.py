@@ -1,7 +1,5 @@
 """Step verifications, evaluated on hand-built snapshots."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

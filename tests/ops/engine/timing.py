@@ -1,7 +1,5 @@
 """Plans and locks for the scripted cluster."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from etcdtui.config.profiles import ChangeLock

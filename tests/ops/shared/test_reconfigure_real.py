@@ -1,7 +1,5 @@
 """Tests the step that replaces a node's files, on a real local cluster."""
 
-from __future__ import annotations
-
 import itertools
 import uuid
 

@@ -1,7 +1,5 @@
 """Tests loading PEM files, and that every error names the file."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Validation of user-provided certificates. Each problem is one sentence that names the file."""
 
-from __future__ import annotations
-
 import base64
 import datetime
 from dataclasses import replace

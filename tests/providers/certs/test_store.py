@@ -1,7 +1,5 @@
 """The generated CA: file permissions, and when certificates are reused or reissued."""
 
-from __future__ import annotations
-
 import datetime
 import stat
 import threading

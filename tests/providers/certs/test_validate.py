@@ -1,7 +1,5 @@
 """The checks of certificates, on files that were read already. Real handshakes are in the incident tests."""
 
-from __future__ import annotations
-
 import random
 import time
 

@@ -1,7 +1,5 @@
 """A kubectl runner for comparison tests, and a server that both kubectl and etcdtui can query."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import shutil

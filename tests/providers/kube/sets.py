@@ -1,7 +1,5 @@
 """Generates etcd StatefulSets in third-party styles, with any combination of `DEVIATIONS`."""
 
-from __future__ import annotations
-
 import itertools
 import json
 import random

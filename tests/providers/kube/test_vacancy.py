@@ -1,7 +1,5 @@
 """Whether a namespace has no etcd. The API is a stand-in with fixed lists, and proves nothing about RBAC."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Helpers for the local provider's tests: fast clusters, polling, and detection of leftover processes."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import urllib.request

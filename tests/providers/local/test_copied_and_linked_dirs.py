@@ -1,7 +1,5 @@
 """Local cluster directories that were copied, or whose data is on another disk."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The etcd download of `make demo`, tested against a loopback server."""
 
-from __future__ import annotations
-
 import hashlib
 import io
 import subprocess

@@ -1,7 +1,5 @@
 """A local cluster's files, directory lock and logs, and the search for etcd binaries and ports."""
 
-from __future__ import annotations
-
 import json
 import os
 import threading

@@ -1,7 +1,5 @@
 """Starting, stopping and adopting a local cluster, with real etcd processes."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

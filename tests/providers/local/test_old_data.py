@@ -1,7 +1,5 @@
 """Selection of the local nodes that may start together after disks were rolled back."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Proposing, preparing and decommissioning local nodes, with real etcd."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from functools import partial

@@ -1,7 +1,5 @@
 """Selection of the etcd binary for a local node when several versions are installed or one is removed."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from pathlib import Path

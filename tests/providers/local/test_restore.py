@@ -1,7 +1,5 @@
 """Local nodes restored from a snapshot file and started as a new cluster, on real etcd."""
 
-from __future__ import annotations
-
 import json
 import shlex
 import shutil

@@ -1,7 +1,5 @@
 """A console stops the nodes it started on every signal except SIGKILL, after which they are adopted."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import signal

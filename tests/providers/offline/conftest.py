@@ -1,7 +1,5 @@
 """Fixtures for the scripts that move data."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """A node for the shared archive operations. It proves nothing about a provider's settings."""
 
-from __future__ import annotations
-
 import contextlib
 import shlex
 import subprocess

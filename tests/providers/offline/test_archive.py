@@ -1,7 +1,5 @@
 """The shared archive and restore operations, with each provider's layout, in real shells."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Callable, Sequence
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """Inspection of a stopped member's data directory, compared with the member's last status."""
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess

@@ -1,7 +1,5 @@
 """Reads WALs that real etcd has written, also after random damage."""
 
-from __future__ import annotations
-
 import contextlib
 import random
 

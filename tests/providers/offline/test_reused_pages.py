@@ -1,7 +1,5 @@
 """A running etcd reuses the pages of its database while they are read."""
 
-from __future__ import annotations
-
 import json
 import os
 from functools import partial

@@ -1,7 +1,5 @@
 """Snapshot files that are read without etcd contain the same keys as the real etcd at every revision."""
 
-from __future__ import annotations
-
 import random
 from contextlib import closing
 from itertools import islice

@@ -1,7 +1,5 @@
 """Choosing how to turn one member's data into a new cluster, by version, membership, tools and disk space."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """The search for v2 keys in a preallocated WAL, with this machine's tools and with BusyBox's."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

@@ -3,8 +3,6 @@
 The files are fakes, except in the test of the latch. A kill proves nothing about flushes.
 """
 
-from __future__ import annotations
-
 import fcntl
 import os
 import shutil

@@ -1,7 +1,5 @@
 """Fills a store before a snapshot."""
 
-from __future__ import annotations
-
 import random
 
 from etcdtui.etcd.api import EtcdWriter

@@ -3,8 +3,6 @@
 The scripts run in a local shell, which proves nothing about SSH or sudo.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """Fixtures for bootstrap tests: empty hosts that are aliases of this machine behind real sshds."""
 
-from __future__ import annotations
-
 import pwd
 import tarfile
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """An SSH provider for a test server."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager

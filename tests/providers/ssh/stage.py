@@ -1,7 +1,5 @@
 """Test environment for bootstrapping a cluster of plain processes through real local sshds."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -1,7 +1,5 @@
 """Tests a real etcd behind a real sshd: through a tunnel, with TLS, and with the etcdctl fallback."""
 
-from __future__ import annotations
-
 import os
 import stat
 import subprocess

@@ -1,7 +1,5 @@
 """Manages a real etcd process without SSH. A PID file selects it, because other tests run etcd too."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

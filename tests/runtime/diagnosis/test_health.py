@@ -1,7 +1,5 @@
 """Compares the health check with `etcdctl endpoint health` of the same version in various cluster states."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import time

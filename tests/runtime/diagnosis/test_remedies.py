@@ -1,7 +1,5 @@
 """An open console asks the planner in the background, and only while something is wrong."""
 
-from __future__ import annotations
-
 import queue
 from dataclasses import replace
 

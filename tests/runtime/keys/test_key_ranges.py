@@ -1,7 +1,5 @@
 """Key traversal over arbitrary key sets: no key is missed, and etcd has to count few keys per request."""
 
-from __future__ import annotations
-
 import os
 import random
 from bisect import bisect_left

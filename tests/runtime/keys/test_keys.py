@@ -1,7 +1,5 @@
 """The key browser's reader on a real cluster: consistent pages, counts, search and write statistics."""
 
-from __future__ import annotations
-
 import itertools
 import threading
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """The live preview on a real cluster, the order of a lock's clients, and the limits of the change log."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing

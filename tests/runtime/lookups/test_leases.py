@@ -1,7 +1,5 @@
 """The requests of the lease reader. The fake etcd and clock prove nothing about a real cluster's load."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 import pytest

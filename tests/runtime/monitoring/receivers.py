@@ -1,7 +1,5 @@
 """Collects the alerts that were sent."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import sys

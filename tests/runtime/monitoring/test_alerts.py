@@ -1,7 +1,5 @@
 """Each target is notified once when a critical finding appears, and once when it is resolved."""
 
-from __future__ import annotations
-
 import json
 import time
 from collections.abc import Callable, Iterator

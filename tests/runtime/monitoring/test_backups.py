@@ -1,7 +1,5 @@
 """Scheduled snapshots: one of several recorders saves them, and every console knows the age of the last."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """The history database that consoles record and read."""
 
-from __future__ import annotations
-
 import os
 import signal
 import sqlite3

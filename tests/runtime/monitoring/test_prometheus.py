@@ -1,7 +1,5 @@
 """Charts from a real Prometheus that scrapes real members."""
 
-from __future__ import annotations
-
 import contextlib
 import time
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The cross-checks, on simulated members. They do not prove the order in which real etcd fills a status."""
 
-from __future__ import annotations
-
 import threading
 from random import Random
 

@@ -1,7 +1,5 @@
 """Outages that a running plan causes are shown as planned, and never hide a real failure."""
 
-from __future__ import annotations
-
 import itertools
 import time
 from dataclasses import replace

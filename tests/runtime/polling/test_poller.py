@@ -1,7 +1,5 @@
 """The poller on real etcd processes."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import re

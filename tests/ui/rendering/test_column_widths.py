@@ -1,7 +1,5 @@
 """Fitting columns to the screen width, and truncating and wrapping text."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

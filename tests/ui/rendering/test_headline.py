@@ -1,7 +1,5 @@
 """The second header line shows the worst problem and the key that fixes it, at every width."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

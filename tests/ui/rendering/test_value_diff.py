@@ -1,7 +1,5 @@
 """The diff of two values is short, safe to print, and hides no change."""
 
-from __future__ import annotations
-
 import json
 import random
 

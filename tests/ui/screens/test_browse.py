@@ -1,7 +1,5 @@
 """The key browser can open a snapshot or a stopped member's data directory like a live cluster."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Findings in the console: details behind Enter, checks that did not run, and the options of a remedy."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

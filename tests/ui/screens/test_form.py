@@ -1,7 +1,5 @@
 """The form that an action shows before its review: defaults, validation, and returning to it."""
 
-from __future__ import annotations
-
 import pytest
 
 from etcdtui.errors import UsageError

@@ -1,7 +1,5 @@
 """Editing keys on a real cluster. `$EDITOR` runs without a terminal, so the handover is not proved."""
 
-from __future__ import annotations
-
 import stat
 import subprocess
 from collections.abc import AsyncIterator, Iterator

@@ -1,7 +1,5 @@
 """The key browser on a real cluster: navigation, search, and editing with concurrent writers."""
 
-from __future__ import annotations
-
 import re
 import threading
 from collections.abc import AsyncIterator, Iterator

@@ -1,7 +1,5 @@
 """The log viewer: following, filtering, searching, and staying responsive with a fast-growing log."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 import time

@@ -1,7 +1,5 @@
 """The main screen at three terminal sizes, with healthy and failing clusters."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

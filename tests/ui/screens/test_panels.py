@@ -1,7 +1,5 @@
 """Review, progress, health check, help, palette, details and the audit log."""
 
-from __future__ import annotations
-
 import threading
 from dataclasses import replace
 from typing import Any

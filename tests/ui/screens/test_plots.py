@@ -1,7 +1,5 @@
 """Chart rendering: constant values, limit markers, the time axis and stale values."""
 
-from __future__ import annotations
-
 from etcdtui.model.views.charts import CHARTS, Values
 from etcdtui.ui.screens.charts import chart_lines, compact_chart, fit_to_data, plot
 

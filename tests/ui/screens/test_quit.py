@@ -1,7 +1,5 @@
 """Quitting asks for confirmation if it would stop a local cluster. `q` in a panel only closes the panel."""
 
-from __future__ import annotations
-
 from typing import cast
 
 import pytest

@@ -1,7 +1,5 @@
 """Drives the wizard by keyboard, with a fake backend that contacts no host and writes no file."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager

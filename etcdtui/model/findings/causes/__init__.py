@@ -1,7 +1,5 @@
 """Finds the root cause for each failing member from the evidence on the nodes. The first cause counts."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Addresses that a host does not have: old ones in the member list, and foreign ones in its listen URLs."""
 
-from __future__ import annotations
-
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.causes.incident import Cause, Incident, peer_urls

@@ -1,7 +1,5 @@
 """Finds the file that breaks a member."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 import shlex

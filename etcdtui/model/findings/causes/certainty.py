@@ -1,7 +1,5 @@
 """Marks each cause as confirmed or likely. A likely cause gets no fix that replaces data."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

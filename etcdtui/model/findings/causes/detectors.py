@@ -1,7 +1,5 @@
 """The table of detectors. They run from top to bottom, and a member keeps its first cause."""
 
-from __future__ import annotations
-
 from enum import IntEnum
 
 from etcdtui.model.findings import rules

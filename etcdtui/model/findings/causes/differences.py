@@ -1,7 +1,5 @@
 """Compares the settings of a node with its last good start and with the members that serve."""
 
-from __future__ import annotations
-
 import contextlib
 import re
 from collections.abc import Iterator

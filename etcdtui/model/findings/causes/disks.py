@@ -1,7 +1,5 @@
 """Checks that the file systems of a member are writable, and have free blocks and inodes."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Iterator

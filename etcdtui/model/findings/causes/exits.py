@@ -1,7 +1,5 @@
 """Judges the error with which etcd has exited: whether the facts confirm it, and whether a start can help."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 from itertools import takewhile

@@ -1,7 +1,5 @@
 """Finds a member that serves gRPC, but whose HTTP API fails, hangs or is disabled."""
 
-from __future__ import annotations
-
 from http import HTTPStatus
 
 from etcdtui.model.cluster import EndpointRow

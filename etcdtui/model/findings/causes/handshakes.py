@@ -3,8 +3,6 @@
 It needs no access to the TLS files, so it also works where they are in Secrets.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Everything that is known about an incident, and the form in which a check reports its cause."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence

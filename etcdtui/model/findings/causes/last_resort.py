@@ -1,7 +1,5 @@
 """Ends the advice for a member that fails for an unknown reason with a step that needs no diagnosis."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from etcdtui.model.findings.causes.differences import differences

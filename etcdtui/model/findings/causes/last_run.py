@@ -1,7 +1,5 @@
 """Describes a failed run that no rule explains: its last lines, and the change with which it began."""
 
-from __future__ import annotations
-
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings.base import on_node, run
 from etcdtui.model.findings.causes.incident import Incident

@@ -1,7 +1,5 @@
 """Finds a member that cannot start because etcdtui was interrupted while it moved a separate WAL."""
 
-from __future__ import annotations
-
 import posixpath
 
 from etcdtui.model.cluster import EndpointRow

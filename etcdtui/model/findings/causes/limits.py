@@ -1,7 +1,5 @@
 """Compares each limit of a member's process, cgroup and host with its use."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Finds the first failing layer on the path from each node to each member."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from functools import partial
 from http import HTTPStatus

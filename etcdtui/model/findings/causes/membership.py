@@ -1,7 +1,5 @@
 """Finds the nodes that are not members of the serving cluster. No change of their settings lets them join."""
 
-from __future__ import annotations
-
 import re
 
 from etcdtui.model.cluster import EndpointRow, RunState

@@ -1,7 +1,5 @@
 """Derives causes from the shape of the failing links: all, a row, a column, or single links."""
 
-from __future__ import annotations
-
 import contextlib
 import ipaddress
 import re

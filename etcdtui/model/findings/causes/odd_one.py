@@ -1,7 +1,5 @@
 """Finds the member whose CA, cluster ID, member list, version or clock differs from the others."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 

@@ -1,7 +1,5 @@
 """Refines the fate of each failing member with the evidence from its node."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from etcdtui.model.cluster import EndpointRow

@@ -1,7 +1,5 @@
 """Judges the paths that a failed start names: who may enter them, and whether the data is next to them."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 import shlex

@@ -1,7 +1,5 @@
 """Looks on a node for the fact that confirms a finding. Each function returns it, or an empty string."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from etcdtui.model.cluster import EndpointRow, EndpointStatus, RunState

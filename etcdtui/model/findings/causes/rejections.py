@@ -1,7 +1,5 @@
 """Names the host, file, setting and value behind an error with which etcd rejects its settings."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import replace

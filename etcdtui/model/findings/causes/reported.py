@@ -1,7 +1,5 @@
 """Takes the finding of another check as the cause of a member's failure."""
 
-from __future__ import annotations
-
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings import mounts
 from etcdtui.model.findings.causes import disks, exits

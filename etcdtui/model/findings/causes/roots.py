@@ -1,7 +1,5 @@
 """Turns causes into findings, each with one fix, and chooses their consequences."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Finds the setting that breaks a member. A setting is blamed only if it is unusual and fits the failure."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Causes that the logged starts of the members show."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from etcdtui.model.cluster import EndpointRow

@@ -1,7 +1,5 @@
 """Finds a systemd unit that does not start etcd, or that stops it."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from dataclasses import replace

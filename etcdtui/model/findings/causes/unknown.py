@@ -1,7 +1,5 @@
 """Describes a failure that no rule explains: the layers that work, and the most frequent error."""
 
-from __future__ import annotations
-
 from etcdtui.model.clues.logs import ONGOING_PERIOD, may_be_our_probe
 from etcdtui.model.cluster import EndpointRow, State
 from etcdtui.model.findings.base import on_node

@@ -1,7 +1,5 @@
 """Adds the values to a finding that blames settings without showing them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import replace

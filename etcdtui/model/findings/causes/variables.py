@@ -1,7 +1,5 @@
 """Finds the environment variable that breaks a member."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import replace

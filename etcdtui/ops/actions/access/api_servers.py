@@ -1,7 +1,5 @@
 """The action that gives Kubernetes' API servers access to etcd: a user, and settings that admit them."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -30,6 +28,8 @@ from etcdtui.ops.shared.reconfigure import NodeChange, Restart, change_steps
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import has_hosts, settings_of
 from etcdtui.suggestions import Command
+lazy from etcdtui.ops.actions.certs.root_login import dial_as_root, find_ca_key
+lazy from etcdtui.providers.certs.parse import common_name_of, load
 
 
 def plan_allow(request: Request) -> Plan:
@@ -128,9 +128,6 @@ def grant_step(request: Request, clients: Sequence[ApiClient], notes: list[Note]
         args = GrantRoot(users, secret_id=executors.put_secret(password))
         call = f"as root: {call}"
     elif not is_root:
-        # Imported here, because cryptography loads slowly.
-        from etcdtui.ops.actions.certs.root_login import find_ca_key
-
         key = find_ca_key(request, clients[0])
         source = sanitize(":".join(filter(None, key)), 300)
         notes.append(warning(f"etcdtui logs in as root with a temporary certificate, signed with {source}"))
@@ -141,8 +138,6 @@ def grant_step(request: Request, clients: Sequence[ApiClient], notes: list[Note]
 
 def _kubeadm_users(provider: Provider, clients: Sequence[ApiClient]) -> Iterator[str]:
     """Yield the user with which `kubeadm join` and `kubeadm upgrade` connect to etcd."""
-    from etcdtui.providers.certs.parse import common_name_of, load
-
     pki = (
         provider.inspector.node_config(clients[0].node).kubeadm
         if provider.inspector.node_config is not None
@@ -157,8 +152,6 @@ def _grant(args: GrantRoot, context: Context) -> str:
     with contextlib.ExitStack() as stack:
         api: EtcdWriter
         if args.ca_key and args.node:
-            from etcdtui.ops.actions.certs.root_login import dial_as_root
-
             api = stack.enter_context(contextlib.closing(dial_as_root(context, args.node, args.ca_key)))
         else:
             if args.secret_id and context.provider.observer.log_in is not None:

@@ -1,7 +1,5 @@
 """Creates users and roles; enables and disables authentication."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Callable, Sequence
 from dataclasses import replace

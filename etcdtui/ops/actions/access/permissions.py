@@ -1,7 +1,5 @@
 """Decides whether a change of users or roles takes permissions from Kubernetes or Patroni."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import NamedTuple
 

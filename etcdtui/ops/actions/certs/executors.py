@@ -1,7 +1,5 @@
 """Registers the steps and their verifiers. `issuing` is imported late, because cryptography loads slowly."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from etcdtui.ops.actions.certs import neighbors
@@ -21,26 +19,27 @@ from etcdtui.ops.engine.verifications import CheckResult
 from etcdtui.ops.shared.reconfigure import producer, verifier
 from etcdtui.providers.capabilities import control_planes
 from etcdtui.providers.operation import Operation
+lazy from etcdtui.ops.actions.certs.issuing import (
+    are_kubeadm_files_valid,
+    change_here,
+    is_served,
+    new_files,
+    record_round,
+)
 
 
 @producer("certs.files")
 def _files(node: str, args: Args, context: Context) -> Mapping[str, bytes]:
-    from etcdtui.ops.actions.certs.issuing import new_files
-
     return new_files(node, NewFiles.read(args), context)
 
 
 @executor(ReplaceLocalFiles)
 def _local(args: ReplaceLocalFiles, context: Context) -> str:
-    from etcdtui.ops.actions.certs.issuing import change_here
-
     return change_here(args, context)
 
 
 @executor(RecordRound)
 def _round(args: RecordRound, context: Context) -> str:
-    from etcdtui.ops.actions.certs.issuing import record_round
-
     return record_round(args, context)
 
 
@@ -71,13 +70,9 @@ def _restart_neighbor(args: RestartNeighbor, context: Context) -> str:
 
 @verifier("certs.served")
 def _served(node: str, args: Args, context: Context) -> CheckResult:
-    from etcdtui.ops.actions.certs.issuing import is_served
-
     return is_served(node, NewFiles.read(args), context)
 
 
 @verifier("kubeadm.valid")
 def _kubeadm_valid(node: str, args: Args, context: Context) -> CheckResult:
-    from etcdtui.ops.actions.certs.issuing import are_kubeadm_files_valid
-
     return are_kubeadm_files_valid(node, NewFiles.read(args), context)

@@ -1,7 +1,5 @@
 """Finds the certificates, CA files and CA keys of a cluster. It does not need etcd's API."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable
 from dataclasses import dataclass, field, replace

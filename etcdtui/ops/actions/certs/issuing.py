@@ -1,7 +1,5 @@
 """Produces certificates when a step runs, so that no plan contains a private key, and verifies them."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import secrets

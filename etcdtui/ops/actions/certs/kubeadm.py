@@ -1,7 +1,5 @@
 """Plans the renewal of all of kubeadm's certificates. It needs neither etcd's API nor an API server."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator, Mapping
 from dataclasses import replace

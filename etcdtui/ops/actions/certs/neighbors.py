@@ -1,7 +1,5 @@
 """Restarts the members of other clusters that share the CA files, one at a time and only with quorum."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Callable, Mapping, Sequence
 

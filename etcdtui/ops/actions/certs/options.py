@@ -1,7 +1,5 @@
 """The options of the actions that issue certificates."""
 
-from __future__ import annotations
-
 from etcdtui.ops.engine.action import Kind, Options, option
 from etcdtui.ops.shared.ca_key import CaKeyOption
 

@@ -1,7 +1,5 @@
 """Plans the renewal of leaf certificates. It needs neither a restart nor etcd's API."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 

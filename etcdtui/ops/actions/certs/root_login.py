@@ -3,8 +3,6 @@
 With ``client-cert-auth``, etcd takes the user from the certificate. That certificate stays in memory.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Plans the next round of a CA rotation: trust both CAs, replace the leaves, drop the old CA."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Matches the files in the operator's directory to the certificates that they replace, and checks them."""
 
-from __future__ import annotations
-
 import re
 import time
 from collections.abc import Iterator, Mapping, Sequence

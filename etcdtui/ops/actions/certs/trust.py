@@ -3,8 +3,6 @@
 The functions import what needs cryptography, because that loads slowly.
 """
 
-from __future__ import annotations
-
 from etcdtui.model.notes import Note, warning
 from etcdtui.ops.arguments.certs import NewFiles, RecordRound
 from etcdtui.ops.arguments.settings import Reconfigure, Restart
@@ -12,6 +10,9 @@ from etcdtui.ops.engine.answers import Veto
 from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.clients.lockout import api_clients
+lazy from etcdtui.ops.actions.certs.issuing import Rotation, bundle_file
+lazy from etcdtui.ops.actions.certs.renew import ROTATE_CA
+lazy from etcdtui.providers.certs.parse import load, trust_anchor
 
 
 def check_round_keeps_clients(facts: Facts) -> Answers:
@@ -29,9 +30,6 @@ def check_round_keeps_clients(facts: Facts) -> Answers:
 
 
 def _check_new_ca_is_trusted(facts: Facts) -> Answers:
-    from etcdtui.ops.actions.certs.issuing import Rotation, bundle_file
-    from etcdtui.providers.certs.parse import load
-
     new_cas = {load(new.encode())[0] for new in Rotation.load(facts.provider).cas.values()}
     for client in api_clients(facts.provider, facts.state):
         if not client.trusted:
@@ -42,9 +40,6 @@ def _check_new_ca_is_trusted(facts: Facts) -> Answers:
 
 
 def _check_old_ca_is_unused(facts: Facts) -> Answers:
-    from etcdtui.ops.actions.certs.issuing import Rotation
-    from etcdtui.providers.certs.parse import load, trust_anchor
-
     old_cas = [load(old.encode())[0] for old in Rotation.load(facts.provider).cas]
     for client in api_clients(facts.provider, facts.state):
         if trust_anchor(load(client.certificate)[:1], old_cas):
@@ -63,9 +58,6 @@ def check_kubeadm_ca_is_trusted(facts: Facts) -> Answers:
     edits = all_args(facts.steps, Reconfigure)
     if not any(NewFiles.read(edit.args).kubeadm for edit in edits if edit.producer and not edit.undo):
         return
-
-    from etcdtui.ops.actions.certs.issuing import Rotation
-    from etcdtui.ops.actions.certs.renew import ROTATE_CA
 
     if Rotation.load(facts.provider).rounds == 1:
         problem = "kubeadm would sign with the new etcd CA, which clients may not trust yet"

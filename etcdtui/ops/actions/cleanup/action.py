@@ -1,7 +1,5 @@
 """Plans the removal of the selected leftovers."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from etcdtui.errors import AlreadyDone, CannotPlan, ProviderError, UsageError

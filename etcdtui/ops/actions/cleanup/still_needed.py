@@ -1,7 +1,5 @@
 """The preconditions for removing leftovers."""
 
-from __future__ import annotations
-
 from etcdtui.model.leftovers import STAGED
 from etcdtui.ops.engine.answers import refuse
 from etcdtui.ops.engine.preconditions import Answers, Facts

@@ -1,7 +1,5 @@
 """Reads the keys of a lease: their current values, and the writes to them in etcd's history."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Iterator
 from contextlib import closing

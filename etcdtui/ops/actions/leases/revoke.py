@@ -5,8 +5,6 @@ with the review, saves them, compares them again, and revokes at once. Afterward
 etcd's history shows was written with the lease in between.
 """
 
-from __future__ import annotations
-
 import contextlib
 import hashlib
 import re

@@ -1,7 +1,5 @@
 """Actions that compact, defragment, disarm alarms and recover from NOSPACE."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from etcdtui.debug_log import suppress

@@ -1,7 +1,5 @@
 """Measures the history that a compaction would discard: deleted keys that are still restorable, and bytes."""
 
-from __future__ import annotations
-
 import contextlib
 import time
 from collections.abc import Mapping

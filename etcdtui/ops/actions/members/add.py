@@ -1,7 +1,5 @@
 """Adds members and promotes learners."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from etcdtui.errors import AlreadyDone, CannotPlan, ProviderError, UsageError

@@ -1,7 +1,5 @@
 """Preconditions and verifications for membership changes."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Executors for membership changes. Each executor first checks whether its change is already applied."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Sets up and checks the hosts of new members before a plan changes the membership."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from msgspec import structs

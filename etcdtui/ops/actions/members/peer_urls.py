@@ -1,7 +1,5 @@
 """Changes the peer URLs of a member."""
 
-from __future__ import annotations
-
 from etcdtui.errors import AlreadyDone
 from etcdtui.model.cluster import EndpointRow, Member
 from etcdtui.model.releases.upgrade import versions_of

@@ -4,8 +4,6 @@ Pods are numbered, and only the last one can be removed. The scripts of some cha
 own member.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

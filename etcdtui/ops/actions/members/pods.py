@@ -7,8 +7,6 @@ that time a drain may evict one pod fewer than usual. Afterwards the budget is s
 size.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from etcdtui.errors import CannotPlan, NodeError, ProviderError, Refused

@@ -1,7 +1,5 @@
 """The preconditions that keep a membership change from beginning if it could not be completed."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from etcdtui.model.state.advertised import is_loopback

@@ -1,7 +1,5 @@
 """Removes and replaces members."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterable, Sequence
 from dataclasses import replace

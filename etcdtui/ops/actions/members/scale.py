@@ -1,7 +1,5 @@
 """Scale a cluster to a given number of voters."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import replace
 

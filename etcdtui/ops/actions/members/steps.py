@@ -1,7 +1,5 @@
 """Steps that add and remove members and their nodes."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace

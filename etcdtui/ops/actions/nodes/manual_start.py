@@ -1,7 +1,5 @@
 """The options of `start` for a member that was started manually: its command and its data directory."""
 
-from __future__ import annotations
-
 import shlex
 
 from etcdtui.errors import UsageError

@@ -1,7 +1,5 @@
 """Start all stopped nodes of a cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Actions that start, stop, restart or kill a node, and that stop all nodes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """The action `purge` and its guard."""
 
-from __future__ import annotations
-
 import time
 
 from etcdtui.errors import AlreadyDone, CannotPlan, UsageError

@@ -1,7 +1,5 @@
 """Saves the keys of a purge to a file, and deletes the keys of that file in batches."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import closing

@@ -1,7 +1,5 @@
 """The filters of a purge. They record which of them have excluded a key."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from difflib import get_close_matches

@@ -1,7 +1,5 @@
 """Finds the kind and the namespace in the key of a Kubernetes object, under any root."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import lru_cache
 

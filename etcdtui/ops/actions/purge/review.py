@@ -1,7 +1,5 @@
 """Describes the selection of a purge. The signs of a mistake come first."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from etcdtui.model.notes import Note, Topic, effect, warning

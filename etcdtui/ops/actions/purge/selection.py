@@ -1,7 +1,5 @@
 """Selects the keys of a purge, and finds out what else their deletion would affect. Only reads."""
 
-from __future__ import annotations
-
 import sqlite3
 from collections import Counter
 from collections.abc import Iterator

@@ -4,8 +4,6 @@ A quorum is recovered from the data of one node, which becomes the only member. 
 started alone, and a container cannot join as a new member, so that node's data is restored on all nodes.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

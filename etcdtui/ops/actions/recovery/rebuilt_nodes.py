@@ -1,7 +1,5 @@
 """The precondition of the steps that archive or restore the data of nodes."""
 
-from __future__ import annotations
-
 from etcdtui.ops.actions.recovery.actions import require_all_managed
 from etcdtui.ops.arguments.recovery import RestoreNode
 from etcdtui.ops.engine.answers import refuse

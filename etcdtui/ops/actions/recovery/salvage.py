@@ -5,8 +5,6 @@ The volume of a pod can be read only while the pod is stopped, so there a first 
 The same applies to a cluster that still accepts writes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path

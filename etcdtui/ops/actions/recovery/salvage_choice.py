@@ -1,7 +1,5 @@
 """Salvages copies of several nodes' data on this machine, and chooses the best result."""
 
-from __future__ import annotations
-
 import itertools
 import shutil
 from collections.abc import Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Writes the readable data of a damaged member to a snapshot, and describes the result."""
 
-from __future__ import annotations
-
 import contextlib
 import hashlib
 import os

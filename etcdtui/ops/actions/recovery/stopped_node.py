@@ -1,7 +1,5 @@
 """Saves the data of a stopped node as a snapshot. The snapshot API may need a login, which needs a quorum."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 The record on the nodes only names the operation. Every step follows from the data and the archives.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """The action that makes members on hosts refuse to start with an empty data directory."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial
 

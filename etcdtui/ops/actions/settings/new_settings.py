@@ -1,7 +1,5 @@
 """The preconditions of the steps that change the settings which the operator has chosen."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from functools import partial
 

@@ -1,7 +1,5 @@
 """Actions that set and unset etcd's settings on all members, one at a time."""
 
-from __future__ import annotations
-
 import difflib
 import json
 import re

@@ -1,7 +1,5 @@
 """The precondition of an upgrade that changes the default of ``enable-v2``."""
 
-from __future__ import annotations
-
 from etcdtui.model.notes import warning
 from etcdtui.model.releases.upgrade import has_older_than
 from etcdtui.model.settings.setting import Setting

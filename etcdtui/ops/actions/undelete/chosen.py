@@ -4,8 +4,6 @@ The values may be secret and too large for memory or a stored plan. After the ne
 be their only copy.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -4,8 +4,6 @@ Kubernetes deletes a namespace in thousands of revisions. Everything that it rem
 a CustomResourceDefinition or an owner counts as one deletion.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from datetime import datetime
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Writes keys to files: Kubernetes objects as YAML for ``kubectl apply``, other values unchanged."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import os

@@ -1,7 +1,5 @@
 """The plan that writes deleted keys back, its guard and its executor."""
 
-from __future__ import annotations
-
 from contextlib import closing
 
 from etcdtui.errors import AlreadyDone, CannotPlan, PlanStale

@@ -1,7 +1,5 @@
 """Describes a selection: as lines for the review, and as JSON."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from itertools import chain, islice

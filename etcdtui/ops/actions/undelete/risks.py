@@ -1,7 +1,5 @@
 """The risks that the review names: effects of restored objects that may surprise the operator."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import islice
 from typing import Any

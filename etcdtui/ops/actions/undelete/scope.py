@@ -1,7 +1,5 @@
 """Decides which keys the operator means: by prefix, pattern, namespace and time of deletion."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache

@@ -5,8 +5,6 @@ whose claim is missing, and create the claims and Secrets that a workload lacks.
 or after everything that it needs, and workloads are written last.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from copy import copy
 from dataclasses import dataclass, field

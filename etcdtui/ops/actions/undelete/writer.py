@@ -4,8 +4,6 @@ The cluster may change between the review and the write, and a plan may be resum
 transaction checks again that its keys are unchanged and that the objects they require exist.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import groupby
 

@@ -1,7 +1,5 @@
 """The audit log. A JSON line is written and fsynced before and after every step, with secrets removed."""
 
-from __future__ import annotations
-
 import errno
 import getpass
 import json

@@ -4,15 +4,13 @@ A member that comes back with less data has lost writes that it acknowledged. St
 term and index, never by time, because clocks differ and can be changed.
 """
 
-from __future__ import annotations
-
 import json
 import time
 from collections.abc import Iterator, Mapping
 from dataclasses import asdict, dataclass, field, replace
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from etcdtui import paths
 from etcdtui.config.record_names import record_name
@@ -20,9 +18,7 @@ from etcdtui.config.state_file import read_record
 from etcdtui.debug_log import suppress
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.unknown import Unknown
-
-if TYPE_CHECKING:
-    from etcdtui.providers.offline.data_dir import StoredData
+lazy from etcdtui.providers.offline.data_dir import StoredData
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,8 +3,6 @@
 While a plan waits, its profile can be renamed, its StatefulSet recreated, and its cluster get another ID.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """Keeps disk space for the records of a plan, so that a full disk does not stop it halfway."""
 
-from __future__ import annotations
-
 import errno
 import json
 import os

@@ -3,8 +3,6 @@
 If a console is killed, its plan file remains, and the next console reads from it which steps were done.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -3,8 +3,6 @@
 The exceptions are the outages that follow from the plan's own steps, which its review has announced.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import replace

@@ -4,8 +4,6 @@ An expectation allows the value at planning time and each value that the plan it
 point of the plan and of its undo, and the review can check all steps at once.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache, partial

@@ -1,7 +1,5 @@
 """Ties a plan to its cluster and its members. No operator can waive these refusals."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState

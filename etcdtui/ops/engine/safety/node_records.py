@@ -3,8 +3,6 @@
 A record that cannot be written is only a warning: a full or broken disk must not prevent the repair.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import UTC, datetime

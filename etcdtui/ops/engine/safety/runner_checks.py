@@ -4,8 +4,6 @@ They find that the cluster, the lock or a node now belongs to someone else. Noth
 retried, and the first refusal ends the plan.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Checks the service that a cluster gives its clients: quorum, writes, and each dependent."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import nullcontext
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Stops a pod that a plan has started if it runs another cluster. Its Service would send writes to it."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 

@@ -1,7 +1,5 @@
 """Tells a voter that is down from a cluster that is in a passing state, such as an election."""
 
-from __future__ import annotations
-
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState, State
 from etcdtui.model.state.quorum import is_responding, quorum_status
 

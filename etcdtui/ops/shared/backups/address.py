@@ -1,7 +1,5 @@
 """Parses object storage addresses such as ``s3://bucket/prod/``."""
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

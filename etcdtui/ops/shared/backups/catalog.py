@@ -1,7 +1,5 @@
 """Finds the snapshots in several directories and buckets, also those that other tools have saved."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple

@@ -7,8 +7,6 @@ The claim only prevents duplicates, and a duplicate is better than no backup. So
 writes and without permission to delete, and a recorder that cannot write the claim at all saves anyway.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import secrets

@@ -4,8 +4,6 @@ obstore reads the environment itself. This module adds what obstore lacks: the f
 variable names of the Azure CLI. The instance metadata service is used only where these CLIs would use it.
 """
 
-from __future__ import annotations
-
 import configparser
 import json
 import re

@@ -1,7 +1,5 @@
 """Encrypts snapshots for a public key, in the format of age (https://age-encryption.org), with pyrage."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from importlib import import_module
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The plan steps that save a snapshot of a member."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

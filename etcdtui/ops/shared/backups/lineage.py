@@ -1,7 +1,5 @@
 """Determines whether a snapshot belongs to the target cluster of a restore, and which writes will be lost."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from enum import Enum, auto

@@ -4,8 +4,6 @@ A cached copy contains all secrets of its cluster. It exists only while a proces
 plan needs it. A process shows its use by a shared lock on the cache directory.
 """
 
-from __future__ import annotations
-
 import atexit
 import contextlib
 import fcntl

@@ -4,8 +4,6 @@ Equal names and locations are no proof. A port-forward can be reused, a clone ha
 machine, and a wiped member keeps all of them. See docs/decisions/0019-cluster-identity.md.
 """
 
-from __future__ import annotations
-
 import binascii
 from collections.abc import Callable
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Decides which older snapshots of a cluster are deleted, and why the others stay."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Saves a snapshot of a running cluster: chooses the member, names the file and reports the result."""
 
-from __future__ import annotations
-
 import os
 import re
 import secrets

@@ -7,8 +7,6 @@ in its record. `group` rebuilds the series from the stored links. Records of ear
 so `group` derives one with the same rules.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 from collections.abc import Container, Iterator, Sequence

@@ -4,8 +4,6 @@ A snapshot is the database file followed by its SHA-256 (``server/etcdserver/api
 Snapshot). Its record, ``<file>.json``, says which cluster it comes from.
 """
 
-from __future__ import annotations
-
 import contextlib
 import fcntl
 import functools

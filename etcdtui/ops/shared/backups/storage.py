@@ -3,8 +3,6 @@
 An object is written completely or not at all. Only a few parts of it are in memory at a time.
 """
 
-from __future__ import annotations
-
 import contextlib
 import inspect
 import os

@@ -4,8 +4,6 @@ An unencrypted snapshot is stored as etcd sent it. Its record, ``<name>.json``, 
 without a record is incomplete or was not saved by etcdtui, and it is never listed or deleted.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, nullcontext

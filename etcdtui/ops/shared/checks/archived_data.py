@@ -1,7 +1,5 @@
 """Refuses the plans that would overlook the archives of an unfinished restore or recovery."""
 
-from __future__ import annotations
-
 from etcdtui.errors import CannotPlan
 from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.model.unknown import Unknown, attempt

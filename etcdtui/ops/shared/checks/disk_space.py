@@ -1,7 +1,5 @@
 """The precondition of the steps in which etcd writes a second database to a disk."""
 
-from __future__ import annotations
-
 from etcdtui.model.state.space import WAL_SEGMENT_BYTES, largest_database, spaces
 from etcdtui.model.text import si_bytes
 from etcdtui.ops.arguments.maintenance import Compact, Defragment

@@ -1,7 +1,5 @@
 """Keeps the WAL of a stopped etcd of another cluster from being archived with a member's data."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from etcdtui.debug_log import suppress

@@ -1,7 +1,5 @@
 """The preconditions that the polled cluster is complete, and is the one for which the plan was made."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState

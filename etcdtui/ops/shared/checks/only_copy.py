@@ -1,7 +1,5 @@
 """The preconditions that protect the only copy of the data, after a cluster has lost it."""
 
-from __future__ import annotations
-
 from etcdtui.model.notes import warning
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.backups import SaveStoppedNode

@@ -1,7 +1,5 @@
 """Checks before a plan's first change that etcd will permit the requests of its later steps."""
 
-from __future__ import annotations
-
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NotPermitted
 from etcdtui.ops.arguments.maintenance import Defragment

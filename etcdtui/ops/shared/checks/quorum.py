@@ -1,7 +1,5 @@
 """The precondition that enough voters stay healthy when a step takes some down."""
 
-from __future__ import annotations
-
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.state.quorum import QuorumStatus, after_losing, describe_stopping, quorum_status
 from etcdtui.model.text import sanitize

@@ -3,8 +3,6 @@
 The planner has built the steps from these facts, so no later poll removes the risk. Only consent does.
 """
 
-from __future__ import annotations
-
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.access import ClientsKeepAccess
 from etcdtui.ops.arguments.backups import SnapshotOfCluster

@@ -1,7 +1,5 @@
 """The preconditions for the process of a step's node."""
 
-from __future__ import annotations
-
 from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.nodes import NodeNotBack, NodeRunning, NodeStopped

@@ -1,7 +1,5 @@
 """Refuses a plan that would fail halfway because a node lacks a tool or a channel."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from functools import partial
 

@@ -1,7 +1,5 @@
 """The one rule for deleting an archive or a PVC: a proof that it has no writes of its own, or consent."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from functools import partial
 from typing import NamedTuple

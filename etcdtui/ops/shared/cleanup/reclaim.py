@@ -1,7 +1,5 @@
 """Adds to a review whether the files of the PVCs that the plan deletes are deleted too."""
 
-from __future__ import annotations
-
 from etcdtui.model.leftovers import VOLUME
 from etcdtui.ops.arguments.recovery import AbandonVolume
 from etcdtui.ops.engine.preconditions import Answers, Facts, Moment

@@ -1,7 +1,5 @@
 """Removes leftovers: as a step of `cleanup`, and at the end of an interrupted operation."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial

@@ -1,7 +1,5 @@
 """Lists the leftovers of a cluster, and decides which of them are still needed."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import datetime
 

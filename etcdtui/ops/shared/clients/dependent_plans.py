@@ -1,7 +1,5 @@
 """Adds the steps for dependents to any plan, based on the nodes that it stops, starts or gives other data."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 

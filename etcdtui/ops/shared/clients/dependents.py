@@ -1,7 +1,5 @@
 """Steps that wait for and restart the dependents of members. `dependent_plans` adds them to plans."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace

@@ -1,7 +1,5 @@
 """Refuses changes that would lock Kubernetes' API servers or Patroni out of etcd."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 

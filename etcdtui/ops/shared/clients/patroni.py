@@ -1,7 +1,5 @@
 """Warns that Patroni demotes PostgreSQL while etcd has no quorum."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Compares archives at the end of the plan that made them, because compactions destroy the evidence."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import posixpath

@@ -4,8 +4,6 @@ IDs, terms and revisions repeat after a restore or ``--force-new-cluster``, and 
 only a `Proof` shows that nothing is lost. docs/decisions/0022-comparing-copies.md has the arguments.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Collection
 from dataclasses import replace

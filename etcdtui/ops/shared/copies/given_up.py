@@ -1,7 +1,5 @@
 """Records the writes that this account has given up, so that archiving them needs no second consent."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Compares the end of a copy's raft log with the log that is kept. No I/O."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 
 from etcdtui.model.copies import OWN_ACCESS, Conflict, OwnWrites, Proof, Side

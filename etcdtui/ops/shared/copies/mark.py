@@ -1,7 +1,5 @@
 """Recognizes the cluster that a stored comparison was made with."""
 
-from __future__ import annotations
-
 import time
 
 from msgspec import Struct

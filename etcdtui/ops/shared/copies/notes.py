@@ -1,7 +1,5 @@
 """The result of a comparison, as it is stored next to an archive's data, or on a removed pod's PVC."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from typing import Annotated, Literal
 

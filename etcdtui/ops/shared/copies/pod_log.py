@@ -1,7 +1,5 @@
 """Reads from a pod's log which data its etcd has started with. That needs no shell."""
 
-from __future__ import annotations
-
 from etcdtui.etcd.starts import read_starts
 from etcdtui.model.cluster import RunState
 from etcdtui.model.observed.evidence import Start

@@ -1,7 +1,5 @@
 """Reads the copies of the data on the nodes: their data directories and their archives."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, ExitStack, closing, contextmanager, nullcontext
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Uses a stored answer in place of a comparison, for as long as nothing contradicts it."""
 
-from __future__ import annotations
-
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.copies import Comparison, OwnWrites, Proof

@@ -1,7 +1,5 @@
 """Compares all records of two databases in one pass. Memory does not grow with their size."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field, replace
 

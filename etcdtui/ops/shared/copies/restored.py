@@ -1,7 +1,5 @@
 """Proves that the serving cluster has been restored from a snapshot."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Collection, Iterable, Iterator
 from itertools import zip_longest

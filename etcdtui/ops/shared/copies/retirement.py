@@ -1,7 +1,5 @@
 """The precondition of every step that takes data out of service: no write is discarded unannounced."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Compares a copy with the data that the operator has agreed to give up in a restore or recovery."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterable
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """The things that can be compared: a node's files, a snapshot, and the cluster that serves."""
 
-from __future__ import annotations
-
 import contextlib
 import tempfile
 import zlib

@@ -4,8 +4,6 @@ A host that was unreachable at that time comes back with a member of the old clu
 unrelated cluster, it may be stopped and replaced.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Compares the data on a pod's volume with the cluster, also if its image has no shell to read it."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from etcdtui.model.cluster import State

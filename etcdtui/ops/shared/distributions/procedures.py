@@ -3,8 +3,6 @@
 etcdtui only prints them. Those of k3s and RKE2 follow their source code, and were never run.
 """
 
-from __future__ import annotations
-
 import posixpath
 import time
 from collections.abc import Iterator, Sequence

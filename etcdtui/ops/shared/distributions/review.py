@@ -1,7 +1,5 @@
 """The side effects of steps on k3s, RKE2 and k0s, as notes and as preconditions."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

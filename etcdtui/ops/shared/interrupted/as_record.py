@@ -1,7 +1,5 @@
 """Describes an interrupted plan like a record, for the plans of which the nodes have none."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState

@@ -1,7 +1,5 @@
 """The purpose of a stale plan: whether someone else has achieved it, and else what to plan again."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 The steps of every release hold the resolved values, so they are read from there and not from the options.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple

@@ -4,8 +4,6 @@ Any difference makes the stored steps stale. A step that was running may or may 
 results count as unchanged. So do stopped and started nodes, and the clients' writes to a cluster that stays.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from enum import Enum
 

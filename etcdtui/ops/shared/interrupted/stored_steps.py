@@ -1,7 +1,5 @@
 """Adapts the stored steps of a resumed plan or an undo to the nodes that run now."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from etcdtui.errors import CannotPlan

@@ -1,7 +1,5 @@
 """Recognizes Kubernetes objects among the keys of two moments, and finds their owners."""
 
-from __future__ import annotations
-
 from functools import cache, lru_cache
 from itertools import chain
 

@@ -1,7 +1,5 @@
 """Compares the keys of two points in time. Streams them, because they may not fit into memory."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from typing import NamedTuple, Protocol, runtime_checkable
 

@@ -4,8 +4,6 @@ A file is an SQLite database with its own application ID; ``user_version`` is th
 the values, which may be secret, so only its owner can read it.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import os

@@ -1,7 +1,5 @@
 """A mapping by etcd key that moves to a temporary file when it grows."""
 
-from __future__ import annotations
-
 import pickle
 import sqlite3
 import weakref

@@ -1,7 +1,5 @@
 """The names of keys: as text in a plan, in patterns, and in messages."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from fnmatch import fnmatchcase
 

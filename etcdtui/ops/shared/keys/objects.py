@@ -1,7 +1,5 @@
 """Reads the fields of stored Kubernetes objects that decide whether restoring them is safe."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from etcdtui.model.kubernetes.keys import CLAIMS, VOLUMES, KubernetesKey, parse_key

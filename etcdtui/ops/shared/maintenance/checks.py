@@ -1,7 +1,5 @@
 """Preconditions and verifications for compaction, defragmentation and alarms."""
 
-from __future__ import annotations
-
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.quorum import transferee
 from etcdtui.model.state.space import Space, space_of, spaces

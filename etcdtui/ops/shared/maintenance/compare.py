@@ -1,7 +1,5 @@
 """Compares the data of all voters: by hash, or by the number of keys."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Mapping, Sequence
 from contextlib import closing

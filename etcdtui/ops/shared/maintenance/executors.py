@@ -1,7 +1,5 @@
 """Executors for compaction, defragmentation, alarms and test writes."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 

@@ -1,7 +1,5 @@
 """Steps that compact, defragment, disarm alarms and verify writes."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from etcdtui.errors import UsageError

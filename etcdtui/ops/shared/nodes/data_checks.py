@@ -3,8 +3,6 @@
 Such a voter would vote for any candidate, even one that lacks writes the voter had acknowledged.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 

@@ -1,7 +1,5 @@
 """Executors that start, stop, restart and kill nodes."""
 
-from __future__ import annotations
-
 from msgspec import UNSET
 
 from etcdtui.errors import GuardRefused, NotOffered, PlanStale

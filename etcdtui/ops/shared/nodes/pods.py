@@ -1,7 +1,5 @@
 """The limits that a StatefulSet sets for stopping its pods. Other providers have none of them."""
 
-from __future__ import annotations
-
 from etcdtui.errors import UsageError
 from etcdtui.model.notes import Note
 from etcdtui.providers.base import Provider

@@ -1,7 +1,5 @@
 """The start of a member whose command is only a proposal. It needs an operator who has read the command."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterable
 

@@ -3,8 +3,6 @@
 These lists only save time. A read that is missing here happens when its check asks for it.
 """
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager, nullcontext

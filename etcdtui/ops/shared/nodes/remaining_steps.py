@@ -1,7 +1,5 @@
 """The preconditions for the quorum and the nodes, which hold however few of a plan's steps are left."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState

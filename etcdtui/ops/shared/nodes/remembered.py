@@ -1,7 +1,5 @@
 """The precondition that a remembered command still starts the etcd that ran last."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator
 from functools import partial

@@ -1,7 +1,5 @@
 """Checks before a restart that the nodes' files and settings let them start and rejoin."""
 
-from __future__ import annotations
-
 import contextlib
 import re
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Runs the data checks of a start while the node still runs, so that it is not stopped in vain."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import replace
 from functools import partial

@@ -1,7 +1,5 @@
 """The steps that start, stop and restart nodes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Chooses the planner of a provider."""
 
-from __future__ import annotations
-
 from etcdtui.ops.shared.planners.hosts import HostPlanner
 from etcdtui.ops.shared.planners.statefulsets import StatefulSetPlanner
 from etcdtui.providers.base import Provider

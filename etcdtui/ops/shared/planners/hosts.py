@@ -1,7 +1,5 @@
 """Plans for nodes that are started and stopped one by one: hosts, containers and local processes."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 

@@ -1,7 +1,5 @@
 """Plans for the pods of a StatefulSet, which a controller starts and stops together."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Clears the alarms that come with restored or recovered data. etcd stores its alarms in the database."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 
 from etcdtui.errors import NotPermitted

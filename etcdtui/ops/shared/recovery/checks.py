@@ -1,7 +1,5 @@
 """Preconditions and verifications of restores and recoveries."""
 
-from __future__ import annotations
-
 from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.model.state.quorum import is_healthy_voter, may_return, quorum_of, quorum_status
 from etcdtui.model.text import count_are, plural, sanitize

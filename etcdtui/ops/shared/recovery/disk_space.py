@@ -1,7 +1,5 @@
 """Checks that the nodes of a restore have disk space for the new data next to the old data."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

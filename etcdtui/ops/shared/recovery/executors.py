@@ -1,7 +1,5 @@
 """Executors that restore a snapshot or recover a lost quorum."""
 
-from __future__ import annotations
-
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.notes import StepResult, warning
 from etcdtui.model.text import name_list, sanitize

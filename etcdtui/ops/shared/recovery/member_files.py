@@ -1,7 +1,5 @@
 """Finds a member's files in a directory, in an archive or on a node, and an etcd that can replay them."""
 
-from __future__ import annotations
-
 import contextlib
 import hashlib
 import itertools

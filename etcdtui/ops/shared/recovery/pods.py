@@ -1,7 +1,5 @@
 """The steps of restores and recoveries that only a StatefulSet has."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import partial
 

@@ -1,7 +1,5 @@
 """Verifies the snapshot of a restore before any node is stopped."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path

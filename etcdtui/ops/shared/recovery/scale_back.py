@@ -1,7 +1,5 @@
 """The task to add the members again, after a recovery has left only one."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState

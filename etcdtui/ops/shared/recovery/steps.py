@@ -1,7 +1,5 @@
 """Steps that restore a snapshot or recover a lost quorum."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path

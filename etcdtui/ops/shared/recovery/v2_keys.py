@@ -4,8 +4,6 @@ A snapshot does not hold them. They are read from a stopped node, and written in
 node before it starts. A client must never see the store without them: Patroni would promote a stale replica.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

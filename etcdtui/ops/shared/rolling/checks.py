@@ -1,7 +1,5 @@
 """Preconditions and verifications of leadership transfers, restarts and version changes."""
 
-from __future__ import annotations
-
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState
 from etcdtui.model.releases.upgrade import (
     Gate,

@@ -1,7 +1,5 @@
 """Executors for leadership transfers, restarts and version changes."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from etcdtui.errors import (

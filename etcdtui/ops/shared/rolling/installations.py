@@ -1,7 +1,5 @@
 """The parts of a version change that depend on how etcd was installed on the hosts."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """The options of the actions that work on one node at a time."""
 
-from __future__ import annotations
-
 from etcdtui.ops.engine.action import Kind, Options, option
 from etcdtui.providers.capabilities import has_hosts, has_pods
 

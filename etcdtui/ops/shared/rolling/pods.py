@@ -1,7 +1,5 @@
 """Restarts and version changes of pods. A new image is pulled before any pod is deleted."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

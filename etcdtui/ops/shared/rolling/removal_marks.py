@@ -4,8 +4,6 @@ etcd 3.5.36 marks current members as removed if it replays their joins on a data
 starts 3.6 on such a database tells the others that they were removed, and they exit.
 """
 
-from __future__ import annotations
-
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.releases.upgrade import lowest
 from etcdtui.model.text import name_list, sanitize

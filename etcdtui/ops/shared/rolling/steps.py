@@ -1,7 +1,5 @@
 """The node order and the per-node steps of a rolling restart or upgrade."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 

@@ -1,7 +1,5 @@
 """The preconditions of the steps that give a node another etcd version."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from etcdtui.debug_log import suppress

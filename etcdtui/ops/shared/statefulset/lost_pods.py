@@ -3,8 +3,6 @@
 A pod is force-deleted only after its member was removed, or if the operator has named it in ``--lost``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Guards any plan against Helm, Argo CD, Flux or an operator, which may revert its changes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Keeps a plan from deleting a pod that would not come back, and from starting pods that must wait."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from etcdtui.model.cluster import ClusterState

@@ -1,7 +1,5 @@
 """Kubernetes manifests for a new cluster, including the Secrets with generated certificates."""
 
-from __future__ import annotations
-
 import base64
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Preflight checks for a bootstrap: namespace, storage, nodes, certificates and leftover PVCs."""
 
-from __future__ import annotations
-
 import base64
 from collections.abc import Iterator, Sequence
 from typing import Any

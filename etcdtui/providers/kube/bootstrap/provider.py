@@ -1,7 +1,5 @@
 """KubeBootstrapProvider: creates the StatefulSet defined in a profile and updates its settings."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 from typing import Any

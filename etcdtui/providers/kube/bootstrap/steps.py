@@ -4,8 +4,6 @@ Objects that the bootstrap creates carry an annotation until the cluster is up, 
 them. Objects that already existed, or were applied from git, do not have the annotation.
 """
 
-from __future__ import annotations
-
 import re
 import secrets
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Holds the API server's connection settings and renews the credentials when they expire."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable

@@ -4,8 +4,6 @@ Objects are plain JSON rather than the client library's model classes. Only fiel
 Kubernetes version are read.
 """
 
-from __future__ import annotations
-
 import contextlib
 import hashlib
 import json
@@ -18,6 +16,8 @@ from functools import cached_property, partial
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlencode, urlsplit
+
+lazy import urllib3
 
 from etcdtui.debug_log import timed
 from etcdtui.errors import OutcomeUnknown, ProviderError
@@ -180,8 +180,6 @@ class Api:
     """Thread-safe client for one API server."""
 
     def __init__(self, access: Access) -> None:
-        import urllib3
-
         urllib3.disable_warnings()
         self.access = access
         self._lock = threading.Lock()
@@ -379,8 +377,6 @@ class Api:
         kind: str,
         timeout: float,
     ) -> Any:
-        import urllib3
-
         server = credentials.configuration.host
         url = f"{server}{path}" + (f"?{urlencode(query)}" if query else "")
         # http.client encodes headers as Latin-1, kubectl as UTF-8.

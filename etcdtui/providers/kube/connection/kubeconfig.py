@@ -1,7 +1,5 @@
 """Reads contexts, API server addresses and credentials from the kubeconfig, the same way as kubectl."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Mapping
@@ -9,6 +7,8 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote, urlsplit
+
+lazy from kubernetes.client import Configuration
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
@@ -169,8 +169,6 @@ def _referenced(stanzas: Mapping[str, Stanza], context: Stanza, key: str) -> Sta
 
 def _server(cluster: Stanza, keys: Path) -> Any:
     """Return the library's configuration for a cluster, without credentials."""
-    from kubernetes.client import Configuration
-
     server = cluster.text("server").strip()
     if not server:
         raise cluster.error("server", "missing")

@@ -1,7 +1,5 @@
 """Obtains the credentials of a kubeconfig user: a token, a password or a client certificate."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import math

@@ -1,7 +1,5 @@
 """Renews the OIDC tokens in a kubeconfig."""
 
-from __future__ import annotations
-
 import base64
 import http.client
 import math

@@ -3,8 +3,6 @@
 `etcdtui doctor` reports them, plans check them beforehand, and `etcdtui rights` prints them as a Role.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 

@@ -3,8 +3,6 @@
 If a connection breaks, both sides are closed. The next dial opens a new connection.
 """
 
-from __future__ import annotations
-
 import math
 import re
 import select
@@ -18,6 +16,8 @@ from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 from typing import Any, cast
+
+lazy import websocket
 
 from etcdtui.debug_log import suppress, timed
 from etcdtui.errors import (
@@ -168,8 +168,6 @@ class PortForward:
 
     def _copy(self, near: socket.socket, remote: Any) -> None:
         """Copy data in both directions until one side closes."""
-        import websocket
-
         poll = select.poll()
         far = remote.sock
         for sock in (near, far):
@@ -198,8 +196,6 @@ class PortForward:
         Channel 0 carries data and channel 1 carries errors. The first frame on each channel is the port
         number.
         """
-        import websocket
-
         opcode, frame = remote.recv_data_frame(control_frame=True)
         if opcode == websocket.ABNF.OPCODE_CLOSE:
             return False

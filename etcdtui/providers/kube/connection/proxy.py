@@ -1,7 +1,5 @@
 """Proxy settings for connections to the Kubernetes API server."""
 
-from __future__ import annotations
-
 import ipaddress
 import os
 import re
@@ -9,6 +7,8 @@ from collections.abc import Mapping
 from importlib.util import find_spec
 from typing import Any
 from urllib.parse import SplitResult, unquote, urlsplit
+
+lazy from urllib3.util import make_headers
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
@@ -59,8 +59,6 @@ def set_proxy(configuration: Any, url: str) -> None:
         context.load_default_certs()
         configuration.proxy_ssl_context = context
     if parts.username:
-        from urllib3.util import make_headers
-
         login = f"{unquote(parts.username)}:{unquote(parts.password or '')}"
         configuration.proxy_headers = make_headers(proxy_basic_auth=login)
 

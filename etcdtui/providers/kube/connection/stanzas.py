@@ -1,7 +1,5 @@
 """Reads clusters, users and contexts from kubeconfig files, and merges the files like kubectl."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

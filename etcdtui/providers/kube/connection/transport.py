@@ -1,7 +1,5 @@
 """Opens connections to the API server for requests and websockets, through a proxy if one is set."""
 
-from __future__ import annotations
-
 import re
 import socket
 import ssl
@@ -9,6 +7,10 @@ from contextlib import ExitStack
 from functools import partial
 from typing import Any
 from urllib.parse import urlsplit
+
+lazy import urllib3
+lazy from kubernetes.client.rest import RESTClientObject
+lazy from urllib3 import exceptions
 
 from etcdtui.debug_log import logger, suppress
 from etcdtui.etcd.sockets import IoTasks, relay
@@ -26,8 +28,6 @@ def connection_pools(configuration: Any, tasks: IoTasks) -> Any:
 
     Closing `tasks` shuts down every connection, even during its handshake.
     """
-    from kubernetes.client.rest import RESTClientObject
-
     pools = RESTClientObject(configuration).pool_manager
     pools.pool_classes_by_scheme = {
         scheme: _pool(usual, configuration, tasks) for scheme, usual in pools.pool_classes_by_scheme.items()
@@ -62,8 +62,6 @@ def _pool(usual: Any, configuration: Any, tasks: IoTasks) -> Any:
 
 def _open_socket(connection: Any, tasks: IoTasks) -> socket.socket:
     """Open the socket of a urllib3 connection, and raise the errors that urllib3 expects."""
-    from urllib3 import exceptions
-
     try:
         return tasks.connect((connection._dns_host.strip("[]"), connection.port), connection.timeout)
     except socket.gaierror as error:
@@ -124,15 +122,11 @@ def _copy(near: socket.socket, proxy: ssl.SSLSocket) -> None:
 
 def connection_errors() -> tuple[type[Exception], ...]:
     """Return the exception types of a failed connection. `ValueError` is raised for invalid hostnames."""
-    import urllib3
-
     return (urllib3.exceptions.HTTPError, OSError, ValueError)
 
 
 def reason_of(error: Exception) -> str:
     """Return the cause of a connection failure, without urllib3's wrapper text."""
-    import urllib3
-
     if isinstance(error, urllib3.exceptions.ProxyError):
         return f"its proxy: {reason_of(error.original_error)}"
     if isinstance(error, urllib3.exceptions.NewConnectionError):

@@ -1,7 +1,5 @@
 """Opens websockets to the API server, and runs commands in pods through them."""
 
-from __future__ import annotations
-
 import contextlib
 import ssl
 import time
@@ -9,6 +7,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any
 from urllib.parse import urlencode
+
+lazy import websocket
 
 from etcdtui.debug_log import suppress, timed
 from etcdtui.errors import AccessDenied, ExecTimedOut, NodeError, ProviderError, Refused
@@ -46,8 +46,6 @@ def open_websocket(access: Access, path: str, query: Sequence[tuple[str, str]]) 
 
 
 def _open_once(access: Access, credentials: RequestCredentials, path: str, call: timed) -> Any:
-    import websocket
-
     host = str(credentials.configuration.host)
     server = f"API server {sanitize(host, 100)}"
     headers = [f"{name}: {value}" for name, value in credentials.headers]
@@ -217,8 +215,6 @@ def chunks(
 
 def _send(remote: Any, stdin: Iterable[bytes], timeout: float) -> None:
     """Send stdin. Send errors are ignored: if the command exits early, its status reports the reason."""
-    import websocket
-
     remote.settimeout(timeout)
     with suppress(websocket.WebSocketException, OSError):
         for chunk in stdin:
@@ -229,8 +225,6 @@ def _receive(
     remote: Any, call: timed, label: str, deadline: float, timeout: float
 ) -> Iterator[tuple[int, bytes]]:
     """Yield (channel, data) for each frame until the command exits."""
-    import websocket
-
     while (left := deadline - time.monotonic()) > 0:
         remote.settimeout(min(PING_INTERVAL, max(0.01, left)))
         try:

@@ -1,7 +1,5 @@
 """Locks a cluster's pods with a Kubernetes Lease, which the holding console renews while it runs."""
 
-from __future__ import annotations
-
 import time
 import uuid
 from datetime import UTC, datetime

@@ -1,7 +1,5 @@
 """Finds etcd in pods that no StatefulSet owns, and groups these pods into clusters."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 
 from etcdtui.model.settings.effective import split_urls

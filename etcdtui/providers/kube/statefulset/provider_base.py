@@ -1,7 +1,5 @@
 """Base of the Kubernetes provider: the API server connection, the cached state and pod requests."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Iterable, Iterator

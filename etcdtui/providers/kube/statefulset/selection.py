@@ -1,7 +1,5 @@
 """Selects the etcd cluster for a profile from StatefulSets, kubeadm's static pods and other pods."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Member discovery for a new cluster, through DNS SRV records or a discovery service."""
 
-from __future__ import annotations
-
 import re
 import secrets
 import struct

@@ -1,7 +1,5 @@
 """The configuration, unit, certificates and account that a bootstrap creates on a member's host."""
 
-from __future__ import annotations
-
 import shlex
 import time
 from collections.abc import Callable, Mapping, Sequence

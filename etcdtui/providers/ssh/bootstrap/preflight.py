@@ -1,7 +1,5 @@
 """Preflight checks of all hosts before a bootstrap: ports, disk latency, clocks and etcd versions."""
 
-from __future__ import annotations
-
 import re
 import time
 from collections.abc import Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """The SSH provider for profiles whose cluster is bootstrapped by etcdtui."""
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace

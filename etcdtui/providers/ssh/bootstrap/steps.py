@@ -1,7 +1,5 @@
 """Steps to bootstrap a cluster over SSH, to undo the bootstrap and to tear the cluster down."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from functools import reduce
 

@@ -4,8 +4,6 @@ Several profiles of a fleet can have the same jump host, and so can the ProxyCom
 them tries the login first, and its failure counts for all.
 """
 
-from __future__ import annotations
-
 import contextlib
 import math
 import re

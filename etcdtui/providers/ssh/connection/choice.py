@@ -1,7 +1,5 @@
 """Decides whether a connection needs OpenSSH. Otherwise paramiko makes it."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 from collections.abc import Sequence

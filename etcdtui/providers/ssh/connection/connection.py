@@ -1,7 +1,5 @@
 """An SSH connection that is monitored and reconnects automatically."""
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import logging

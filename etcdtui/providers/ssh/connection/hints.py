@@ -4,8 +4,6 @@ A hint saves round trips, and is never a fact. The host key is verified, the hos
 read, as without it. A wrong hint only wastes a request.
 """
 
-from __future__ import annotations
-
 import json
 from dataclasses import asdict, dataclass, field
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """The login settings for one SSH server on the route to a host."""
 
-from __future__ import annotations
-
 import os
 import re
 from dataclasses import dataclass

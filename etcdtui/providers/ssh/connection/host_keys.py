@@ -1,7 +1,5 @@
 """Verifies host keys and host certificates against known_hosts."""
 
-from __future__ import annotations
-
 import base64
 import binascii
 import fnmatch

@@ -1,7 +1,5 @@
 """A connection to this machine that needs no sshd: commands run as child processes."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import socket

@@ -1,7 +1,5 @@
 """Handles the login that a ProxyCommand such as ``ssh -W`` makes on its own."""
 
-from __future__ import annotations
-
 import contextlib
 import re
 import threading

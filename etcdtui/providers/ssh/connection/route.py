@@ -1,7 +1,5 @@
 """Resolves the chain of SSH hops to a host from the profile and ssh_config."""
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

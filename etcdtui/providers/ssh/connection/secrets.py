@@ -1,7 +1,5 @@
 """Prompts for and caches passwords, passphrases, one-time codes and host key confirmations."""
 
-from __future__ import annotations
-
 import contextlib
 import threading
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Reads a host's effective ssh configuration with ``ssh -G``, and expands ssh's %-tokens."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import pwd

@@ -1,7 +1,5 @@
 """Port forwarding and ProxyCommand support."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import re

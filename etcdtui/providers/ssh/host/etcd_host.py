@@ -1,12 +1,9 @@
 """Combines a host with its service, log, files, data directory and releases, and reports it as a node."""
 
-from __future__ import annotations
-
 import math
 import time
 from dataclasses import dataclass, replace
 from functools import cached_property
-from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from etcdtui.config.remote import HostTls
@@ -34,14 +31,12 @@ from etcdtui.providers.ssh.host.detect.status import (
     restarted_by,
 )
 from etcdtui.providers.ssh.host.host import PROBE_TIMEOUT, Detection, Host
-
-if TYPE_CHECKING:
-    from etcdtui.providers.ssh.host.data.data_dir import DataDir
-    from etcdtui.providers.ssh.host.files import Files
-    from etcdtui.providers.ssh.host.releases.versions import Releases
-    from etcdtui.providers.ssh.host.service.control import ServiceControl
-    from etcdtui.providers.ssh.host.service.log import HostLog
-    from etcdtui.providers.ssh.host.settings.reconfigure import Reconfiguration
+lazy from etcdtui.providers.ssh.host.data.data_dir import DataDir
+lazy from etcdtui.providers.ssh.host.files import Files
+lazy from etcdtui.providers.ssh.host.releases.versions import Releases
+lazy from etcdtui.providers.ssh.host.service.control import ServiceControl
+lazy from etcdtui.providers.ssh.host.service.log import HostLog
+lazy from etcdtui.providers.ssh.host.settings.reconfigure import Reconfiguration
 
 UNRESPONSIVE_GRACE = 5.0
 """Seconds that a running etcd may be unresponsive before this is reported. It may still be starting."""
@@ -126,38 +121,26 @@ class EtcdHost(Host):
 
     @cached_property
     def log(self) -> HostLog:
-        from etcdtui.providers.ssh.host.service.log import HostLog
-
         return HostLog(self)
 
     @cached_property
     def files(self) -> Files:
-        from etcdtui.providers.ssh.host.files import Files
-
         return Files(self)
 
     @cached_property
     def service(self) -> ServiceControl:
-        from etcdtui.providers.ssh.host.service.control import ServiceControl
-
         return ServiceControl(self, self.log, lambda: self.latest.pid)
 
     @cached_property
     def data_dir(self) -> DataDir:
-        from etcdtui.providers.ssh.host.data.data_dir import DataDir
-
         return DataDir(self.files)
 
     @cached_property
     def reconfiguration(self) -> Reconfiguration:
-        from etcdtui.providers.ssh.host.settings.reconfigure import Reconfiguration
-
         return Reconfiguration(self.files)
 
     @cached_property
     def releases(self) -> Releases:
-        from etcdtui.providers.ssh.host.releases.versions import Releases
-
         return Releases(self.files)
 
     # -- reachability --------------------------------------------------------------------------------

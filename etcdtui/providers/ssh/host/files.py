@@ -1,7 +1,5 @@
 """Atomic file writes and uploads to a host, and the install record that makes a bootstrap reversible."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import posixpath

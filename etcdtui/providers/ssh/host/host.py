@@ -1,7 +1,5 @@
 """A host with its SSH connection, its shell and its detected etcd service."""
 
-from __future__ import annotations
-
 import json
 import math
 import threading

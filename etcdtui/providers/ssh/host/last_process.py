@@ -3,8 +3,6 @@
 The record has only the names of secret flags and variables. Their values are saved on the host, by an action.
 """
 
-from __future__ import annotations
-
 import json
 import time
 from collections.abc import Iterable, Sequence

@@ -11,10 +11,10 @@ from typing import TYPE_CHECKING
 from etcdtui.errors import NodeError, NodesLocked, ProviderError
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.tasks import parallel
+lazy from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
 if TYPE_CHECKING:
     from etcdtui.providers.ssh.connection.commands.shell import Background
-    from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
 TIMEOUT = 8.0
 """Timeout in seconds for a host to report the state of its lock."""

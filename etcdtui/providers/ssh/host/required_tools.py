@@ -1,7 +1,5 @@
 """Checks that a host has the tools that the scripts declare."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Mapping
 from functools import cache

@@ -1,7 +1,5 @@
 """The reads of a host that the checks of one moment share; see `etcdtui.providers.moment`."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 

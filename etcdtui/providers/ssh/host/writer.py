@@ -1,7 +1,5 @@
 """The shell functions and scripts that replace or restore etcd's files on a host."""
 
-from __future__ import annotations
-
 from etcdtui.providers.preludes import EXISTS, LIKE, MADE
 from etcdtui.providers.script import Script, script_file
 

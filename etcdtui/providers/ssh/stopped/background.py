@@ -1,11 +1,8 @@
 """Runs the `Finder` beside the polls. A cluster whose members all respond never imports it."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from concurrent.futures import Future
-from typing import TYPE_CHECKING
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
@@ -13,10 +10,8 @@ from etcdtui.providers.parts.reading import NodeSearch, Polled
 from etcdtui.providers.ssh.connection.hop import CONNECT_TIMEOUT
 from etcdtui.providers.ssh.inventory import HostInventory
 from etcdtui.tasks import Tasks
-
-if TYPE_CHECKING:
-    from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-    from etcdtui.providers.ssh.stopped.finder import Finder
+lazy from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+lazy from etcdtui.providers.ssh.stopped.finder import Finder
 
 
 class StoppedMembers:

@@ -1,7 +1,5 @@
 """Picks a member's data directories from the traces on a host. Only the IDs in a WAL show whose they are."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Collection, Iterator, Sequence
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Derives the settings with which a stopped member could start again. Pure; `proposal` asks the host."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Examines a host on which nothing is known to run a member."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Decides which hosts to search for a stopped member, and keeps the results in step with the member list."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import partial
 

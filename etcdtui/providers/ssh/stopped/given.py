@@ -1,7 +1,5 @@
 """Takes the data directory or the command that the operator gives for a manually started member."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 import shlex

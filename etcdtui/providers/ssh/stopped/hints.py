@@ -1,7 +1,5 @@
 """Reads the other members from a node's data or settings, for when no member list can be requested."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from etcdtui.debug_log import suppress

@@ -1,7 +1,5 @@
 """Finds a cluster's other hosts from the files of its nodes, while no endpoint lists the members."""
 
-from __future__ import annotations
-
 import contextlib
 import time
 from collections.abc import Callable, Collection, Sequence

@@ -1,7 +1,5 @@
 """Proposes the command that starts a found member, or names the fact that is missing."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Describes the command of a found member, and saves it in the profile."""
 
-from __future__ import annotations
-
 from etcdtui.config import writer
 from etcdtui.config.remote import SshProfile
 from etcdtui.errors import UsageError

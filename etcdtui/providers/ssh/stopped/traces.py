@@ -3,8 +3,6 @@
 Any account can write to some of these places, so a trace proves nothing. Shell history is never read.
 """
 
-from __future__ import annotations
-
 import base64
 import posixpath
 import re

@@ -1,7 +1,5 @@
 """The read-only lists of etcd's users, roles and permissions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from etcdtui.etcd.accounts import Accounts, Grant, read_accounts

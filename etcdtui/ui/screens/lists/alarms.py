@@ -1,7 +1,5 @@
 """The list of etcd's alarms. It follows the cluster's state."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The audit log screen. It lists one line per change, and Enter shows the change's records."""
 
-from __future__ import annotations
-
 import json
 import math
 from collections.abc import Mapping, Sequence

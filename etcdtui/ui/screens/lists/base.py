@@ -1,7 +1,5 @@
 """The screen that all lists share: a table with filter, sort, details, copy and the actions of its rows."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, ClassVar

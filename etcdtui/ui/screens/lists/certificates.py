@@ -1,7 +1,5 @@
 """The list of the members' certificates."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Sequence
 

@@ -1,11 +1,9 @@
 """The cluster list screen. Clusters with problems are listed first."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from textual.binding import Binding
 
@@ -18,9 +16,7 @@ from etcdtui.ui.rendering.spans import Line, Span, cut, joined
 from etcdtui.ui.screens.lists.base import ListAction, ListColumn, ListScreen
 from etcdtui.ui.widgets.filter import FilterField
 from etcdtui.ui.widgets.waits import Wait, WaitLine
-
-if TYPE_CHECKING:
-    from etcdtui.runtime.fleet import Fleet
+lazy from etcdtui.runtime.fleet import Fleet
 
 CHANGE_POLL_INTERVAL = 0.25
 """Interval in seconds for checking the clusters for changes."""

@@ -1,7 +1,5 @@
 """The list of leases, and the list of one lease's keys."""
 
-from __future__ import annotations
-
 import re
 import time
 from collections.abc import Callable, Sequence

@@ -1,7 +1,5 @@
 """The list of what etcdtui has left on the nodes."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from etcdtui.model.leftovers import BOOKKEEPING, NOT_COMPARED, Leftover

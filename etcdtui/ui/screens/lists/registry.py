@@ -1,7 +1,5 @@
 """The lists that the console opens by name. Each name is also the ID of a key in `etcdtui.ui.keymap`."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The list of gRPC methods with their rate, errors and latency. It follows the cluster's state."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple

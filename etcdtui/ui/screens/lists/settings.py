@@ -1,7 +1,5 @@
 """The list of the members' settings."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 

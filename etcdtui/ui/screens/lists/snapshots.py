@@ -1,7 +1,5 @@
 """The list of a cluster's snapshots, from which one is verified, browsed, compared or restored."""
 
-from __future__ import annotations
-
 import contextlib
 import time
 from collections.abc import Callable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """Lists the keys that differ from a point in time or a snapshot, and restores the marked ones."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, closing

@@ -1,7 +1,5 @@
 """The cells that run a command. Each starts on a healthy cluster, and only `stop` leaves it otherwise."""
 
-from __future__ import annotations
-
 import json
 import re
 

@@ -1,7 +1,5 @@
 """Installs a cluster on the lab's hosts as an `Installation` describes it."""
 
-from __future__ import annotations
-
 import contextlib
 import copy
 import shutil

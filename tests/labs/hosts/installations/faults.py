@@ -1,7 +1,5 @@
 """The cells that stage a fault of `tests.faults`, and then follow only the next step of `diagnose`."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Callable

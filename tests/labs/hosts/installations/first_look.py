@@ -1,7 +1,5 @@
 """The cells in which etcdtui meets a cluster that is already broken, knowing only one of its hosts."""
 
-from __future__ import annotations
-
 import re
 from concurrent.futures import ThreadPoolExecutor
 

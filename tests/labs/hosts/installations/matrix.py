@@ -1,7 +1,5 @@
 """Thirteen installations, in which each pair of values occurs at least once."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 VALUES = {

@@ -1,7 +1,5 @@
 """The etcd versions of the installations."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 import tempfile

@@ -1,7 +1,5 @@
 """An installed cluster, its operator's terminal, and etcdctl as the judge."""
 
-from __future__ import annotations
-
 import tempfile
 from pathlib import Path
 

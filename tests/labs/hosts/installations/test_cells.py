@@ -1,7 +1,5 @@
 """Runs each cell on each installation. A cluster goes from cell to cell, and is rebuilt after a failure."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Callable, Iterator
 

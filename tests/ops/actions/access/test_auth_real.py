@@ -3,8 +3,6 @@
 The console continues as root and stores no passwords.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Writing or deleting a key on a frozen member has an unknown outcome."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

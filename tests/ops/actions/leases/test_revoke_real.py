@@ -1,7 +1,5 @@
 """Revoking a lease of a real cluster loses no key, whatever its client does meanwhile."""
 
-from __future__ import annotations
-
 import errno
 from collections.abc import Callable, Iterator
 from contextlib import closing

@@ -1,7 +1,5 @@
 """Fixture with a snapshot of a real member."""
 
-from __future__ import annotations
-
 import lzma
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Fills a store."""
 
-from __future__ import annotations
-
 import time
 
 from etcdtui.errors import EtcdError

@@ -1,7 +1,5 @@
 """The steps and step order of compaction and defragmentation plans."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from unittest.mock import Mock

@@ -1,7 +1,5 @@
 """Compaction, defragmentation, alarms, NOSPACE and snapshots on a real etcd with a concurrent writer."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

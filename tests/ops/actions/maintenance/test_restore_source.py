@@ -1,7 +1,5 @@
 """The restore review's information about the snapshot and about free disk space on the nodes."""
 
-from __future__ import annotations
-
 import shutil
 import time
 from collections.abc import Sequence

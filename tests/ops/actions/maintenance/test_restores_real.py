@@ -1,7 +1,5 @@
 """Restores from foreign, mislabeled and copied files on a real etcd."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from pathlib import Path

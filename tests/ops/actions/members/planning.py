@@ -1,7 +1,5 @@
 """States and plans of membership changes."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Guards and verifications of membership changes, evaluated on the cluster states they must distinguish."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

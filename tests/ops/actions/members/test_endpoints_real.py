@@ -1,7 +1,5 @@
 """Membership changes with only endpoint access. Each predicted refusal is compared with etcd's real error."""
 
-from __future__ import annotations
-
 import shlex
 import subprocess
 from collections.abc import Iterator

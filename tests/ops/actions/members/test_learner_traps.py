@@ -2,8 +2,6 @@
 URLs.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from etcdtui.errors import GuardRefused, UsageError

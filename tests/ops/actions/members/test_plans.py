@@ -1,7 +1,5 @@
 """Plans of the membership actions: step order, review text and refusals."""
 
-from __future__ import annotations
-
 import json
 import re
 from dataclasses import replace

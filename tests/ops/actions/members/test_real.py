@@ -1,7 +1,5 @@
 """Tests membership changes on real etcd while a client writes. Every acknowledged write is read back."""
 
-from __future__ import annotations
-
 import shutil
 import signal
 import subprocess

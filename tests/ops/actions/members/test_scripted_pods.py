@@ -1,7 +1,5 @@
 """Tests that the disruption budget protects quorum from any drain while the voters change."""
 
-from __future__ import annotations
-
 import itertools
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests the requests that membership changes send when an event occurs at an exact point."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 from types import SimpleNamespace

@@ -1,7 +1,5 @@
 """Plans on fake providers, which prove nothing about real nodes."""
 
-from __future__ import annotations
-
 from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.actions.nodes.start_all import plan_start_all
 from etcdtui.ops.engine.action import Request

@@ -1,7 +1,5 @@
 """The review of a kill names the risks of the etcd version, and who starts the member again."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import cast
 

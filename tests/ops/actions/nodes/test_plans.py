@@ -1,7 +1,5 @@
 """The steps and review text of node actions, and which providers offer them."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from typing import cast

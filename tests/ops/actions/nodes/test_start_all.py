@@ -1,7 +1,5 @@
 """When several nodes start together, a member that has all acknowledged writes must become the leader."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """`start-all` on SSH hosts with real etcd, whose data directories are empty."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

@@ -1,7 +1,5 @@
 """Real stores to recover."""
 
-from __future__ import annotations
-
 import contextlib
 from pathlib import Path
 

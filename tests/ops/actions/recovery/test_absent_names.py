@@ -1,7 +1,5 @@
 """A lost host whose member is unknown is not counted twice."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import cast
 

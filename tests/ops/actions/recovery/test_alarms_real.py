@@ -1,7 +1,5 @@
 """A restore or recovery ends with a cluster that accepts writes, whatever alarms its data had."""
 
-from __future__ import annotations
-
 import contextlib
 
 import pytest

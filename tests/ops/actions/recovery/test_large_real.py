@@ -1,7 +1,5 @@
 """Recovers a database that is larger than etcd's default quota. A sparse file stands in for the keys."""
 
-from __future__ import annotations
-
 import pytest
 
 from etcdtui.errors import ProviderError

@@ -1,7 +1,5 @@
 """Restore and recovery plans for orchestrated providers, which start and stop all nodes together."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from hashlib import sha256
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests when quorum recovery is offered and which survivor is proposed."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Tests snapshot restore and quorum recovery on real etcd, and verifies the data afterwards."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import re

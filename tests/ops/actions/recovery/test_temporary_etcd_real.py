@@ -3,8 +3,6 @@
 These tests widen that gap to a whole election: they take an earlier line of etcd's log for its readiness.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from etcdtui.providers.offline import sole_member

@@ -1,7 +1,5 @@
 """Undoing a restore on real etcd. Discarding writes requires accepting their loss."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

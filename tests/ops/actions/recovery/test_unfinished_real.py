@@ -1,7 +1,5 @@
 """Interrupted restores, recoveries and replacements on real etcd: after a reboot, and for a colleague."""
 
-from __future__ import annotations
-
 import contextlib
 import shutil
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """A fake StatefulSet that stops all pods together. It proves nothing about Kubernetes."""
 
-from __future__ import annotations
-
 from etcdtui.errors import NotOffered
 from tests.ops.worlds import OrchestratedProvider, shown
 

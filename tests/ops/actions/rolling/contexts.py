@@ -1,7 +1,5 @@
 """The context of a rolling plan on real processes."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from etcdtui.ops.engine.records.audit import AuditLog

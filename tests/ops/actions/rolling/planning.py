@@ -1,7 +1,5 @@
 """Rolling plans on fake providers, which prove nothing about real nodes."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

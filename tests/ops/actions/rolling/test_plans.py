@@ -1,7 +1,5 @@
 """Rolling restart plans: the node order, and that no step breaks the quorum in random clusters."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """Rolling restarts of real etcd under write load."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

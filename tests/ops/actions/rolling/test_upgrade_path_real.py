@@ -1,7 +1,5 @@
 """Upgrades a local cluster from 3.4 to 3.7 and downgrades it to 3.5 under write load, plus a shorter path."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

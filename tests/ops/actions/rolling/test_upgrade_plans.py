@@ -1,7 +1,5 @@
 """Upgrade and downgrade plans, and the conditions under which they are refused."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any

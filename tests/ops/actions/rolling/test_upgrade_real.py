@@ -1,7 +1,5 @@
 """Upgrades and downgrades of a real etcd with a concurrent writer, including partial rollbacks."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

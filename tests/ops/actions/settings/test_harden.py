@@ -1,7 +1,5 @@
 """Plans of `harden` on fake hosts. They prove nothing about real files; the hosts lab does."""
 
-from __future__ import annotations
-
 import pytest
 
 from etcdtui.errors import UsageError

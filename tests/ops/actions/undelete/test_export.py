@@ -1,7 +1,5 @@
 """Every key gets its own file below the directory, and Kubernetes objects are safe to apply."""
 
-from __future__ import annotations
-
 import json
 import tempfile
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The executor's calls and its guard. The fake store does not prove how etcd compares revisions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from types import SimpleNamespace
 from typing import Any, cast

@@ -1,7 +1,5 @@
 """Tests the audit log on real files, with concurrent writers."""
 
-from __future__ import annotations
-
 import fcntl
 import json
 import os

@@ -1,7 +1,5 @@
 """Tests storing and loading the last seen status of members."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """A plan of the scripted cluster keeps its records on a real file system that fills up."""
 
-from __future__ import annotations
-
 import contextlib
 import subprocess
 

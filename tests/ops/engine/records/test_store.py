@@ -1,7 +1,5 @@
 """The plan store when several consoles share it."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

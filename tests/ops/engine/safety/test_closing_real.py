@@ -1,7 +1,5 @@
 """The closing check on real etcd: its test write, and the way back from a plan that it has failed."""
 
-from __future__ import annotations
-
 import pytest
 
 from etcdtui.model.notes import warning

@@ -1,7 +1,5 @@
 """The closing check with a fake cluster, clock and API servers. It proves nothing about real ones."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """A fake member that only sends a snapshot, and the stores to save it to."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any

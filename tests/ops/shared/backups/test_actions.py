@@ -1,7 +1,5 @@
 """The console's snapshot action saves to the profile's snapshot location."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 from types import SimpleNamespace

@@ -1,7 +1,5 @@
 """Every way to save a snapshot, while a client writes as fast as it can. etcdutl verifies the results."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """The cache keeps a copy of a snapshot exactly as long as a process or a plan needs it."""
 
-from __future__ import annotations
-
 import fcntl
 import threading
 from concurrent.futures import ThreadPoolExecutor

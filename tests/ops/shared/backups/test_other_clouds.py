@@ -3,8 +3,6 @@
 For Google, these tests cover neither the credentials nor the claim that prevents duplicate snapshots.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The proofs that allow retention to delete a snapshot. The records are made up."""
 
-from __future__ import annotations
-
 import cProfile
 import json
 import pstats

@@ -1,7 +1,5 @@
 """Restores of real clusters from a snapshot store."""
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

@@ -1,7 +1,5 @@
 """S3 servers that refuse, fail or redirect. The server is a stand-in: see tests/support/fake_s3.py."""
 
-from __future__ import annotations
-
 import json
 import threading
 from datetime import UTC, datetime

@@ -1,7 +1,5 @@
 """Verification of snapshot files, their records, and retention in a directory."""
 
-from __future__ import annotations
-
 import bz2
 import errno
 import fcntl

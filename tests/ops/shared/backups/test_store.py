@@ -1,7 +1,5 @@
 """A store in a directory or a bucket lists only complete snapshots."""
 
-from __future__ import annotations
-
 import json
 import os
 import signal

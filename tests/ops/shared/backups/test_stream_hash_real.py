@@ -1,7 +1,5 @@
 """The figures computed from a snapshot stream match what etcdutl computes from the file."""
 
-from __future__ import annotations
-
 import random
 import struct
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Undelete restores keys from a snapshot in object storage."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

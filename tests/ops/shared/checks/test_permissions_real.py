@@ -1,7 +1,5 @@
 """A plan that needs etcd's root role is refused before its first change. Uses real etcd processes."""
 
-from __future__ import annotations
-
 import pytest
 
 from etcdtui.etcd.access import Credentials

@@ -1,7 +1,5 @@
 """A voter that its platform is stopping still responds, but no change may count on it."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

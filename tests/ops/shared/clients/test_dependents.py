@@ -1,7 +1,5 @@
 """Plans with fake dependents and a fake clock. They prove nothing about a real API server or kubelet."""
 
-from __future__ import annotations
-
 import threading
 from dataclasses import replace
 from types import SimpleNamespace

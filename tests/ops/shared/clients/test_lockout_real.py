@@ -1,7 +1,5 @@
 """Lockouts on real etcd, whose keys stand in for Kubernetes. The kubeadm lab has real API servers."""
 
-from __future__ import annotations
-
 import json
 from subprocess import CalledProcessError
 from types import SimpleNamespace

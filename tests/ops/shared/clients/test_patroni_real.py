@@ -1,7 +1,5 @@
 """Reviews on real etcd with keys like Patroni's. tests/aged/test_patroni.py checks the claims on Patroni."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 from unittest.mock import Mock

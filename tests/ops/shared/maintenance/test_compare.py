@@ -1,7 +1,5 @@
 """The steps that compare the members' data by hash and by key count."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Mapping
 from contextlib import nullcontext

@@ -1,7 +1,5 @@
 """Fake providers with stored data. They prove nothing about real disks."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from types import SimpleNamespace
 

@@ -1,7 +1,5 @@
 """Tests the checks that decide whether a stopped node may start with its current data."""
 
-from __future__ import annotations
-
 import json
 import time
 from dataclasses import replace

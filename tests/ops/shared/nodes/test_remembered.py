@@ -1,7 +1,5 @@
 """When a remembered command may start etcd. The traces are made up; `tests.failed_reads` has real ones."""
 
-from __future__ import annotations
-
 import time
 from dataclasses import replace
 from types import SimpleNamespace

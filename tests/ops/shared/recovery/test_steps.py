@@ -1,7 +1,5 @@
 """Unit tests of the steps, guards and verifications of restores and recoveries."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path

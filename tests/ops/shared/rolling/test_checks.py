@@ -1,7 +1,5 @@
 """Guards, verifications and executors of leadership transfers, restarts and version changes."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 from types import SimpleNamespace

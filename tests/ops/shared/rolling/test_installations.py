@@ -1,7 +1,5 @@
 """Checks of install commands and CRLs, with a fake provider that proves nothing about a host."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from unittest.mock import Mock
 

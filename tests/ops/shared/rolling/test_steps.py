@@ -1,7 +1,5 @@
 """The per-node steps of a rolling change: stop and start on hosts, or a single restart call for pods."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Tests lost responses and retries of API server requests, over real connections."""
 
-from __future__ import annotations
-
 import contextlib
 import threading
 import time

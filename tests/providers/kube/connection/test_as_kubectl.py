@@ -1,7 +1,5 @@
 """Compares with kubectl: generated kubeconfigs must parse the same and produce the same requests."""
 
-from __future__ import annotations
-
 import base64
 import json
 import os

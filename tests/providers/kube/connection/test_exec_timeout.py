@@ -1,7 +1,5 @@
 """A fake websocket that never answers. It does not prove how a real kubelet hangs; the kubeadm lab does."""
 
-from __future__ import annotations
-
 from unittest.mock import Mock
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests against a fake API server that refuses, redirects or stalls. It is not a real Kubernetes."""
 
-from __future__ import annotations
-
 import contextlib
 import re
 import socket

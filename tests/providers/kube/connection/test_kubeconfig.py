@@ -1,7 +1,5 @@
 """Kubeconfig loading, with real files and real exec plugins. Every error must be a single line."""
 
-from __future__ import annotations
-
 import base64
 import contextlib
 import json

@@ -1,7 +1,5 @@
 """With kubeconfigs from common tools and editors, etcdtui sends the same requests as kubectl."""
 
-from __future__ import annotations
-
 import base64
 import re
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Errors of an endpoint behind a port-forward when a request gets no response. Runs without Kubernetes."""
 
-from __future__ import annotations
-
 import socket
 import threading
 from collections.abc import Callable, Iterator

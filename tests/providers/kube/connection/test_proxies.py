@@ -1,7 +1,5 @@
 """HTTP, HTTPS and SOCKS proxies in a kubeconfig, for requests and websockets, compared with kubectl."""
 
-from __future__ import annotations
-
 import contextlib
 import socket
 import ssl

@@ -1,7 +1,5 @@
 """The identity of a StatefulSet, on stand-in objects. It does not prove what an API server returns."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 from etcdtui.model.identity import Identity, Relation, share_uid

@@ -1,7 +1,5 @@
 """Finding etcd in pods without a StatefulSet. The stored objects prove nothing about an API server."""
 
-from __future__ import annotations
-
 import pytest
 
 from etcdtui.config.remote import KubeProfile

@@ -1,7 +1,5 @@
 """Scale-downs and failing reads on a fake API. It does not prove how Kubernetes or etcd react."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

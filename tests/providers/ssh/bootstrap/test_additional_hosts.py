@@ -1,7 +1,5 @@
 """Growing, shrinking and tearing down a cluster bootstrapped through real sshds, including added hosts."""
 
-from __future__ import annotations
-
 import contextlib
 import subprocess
 import tarfile

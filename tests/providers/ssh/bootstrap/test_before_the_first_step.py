@@ -1,7 +1,5 @@
 """The facts that are known before a bootstrap changes anything, over real sshds."""
 
-from __future__ import annotations
-
 from contextlib import closing
 from dataclasses import replace
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Bootstraps a cluster of plain processes over real sshds, including resuming after interruptions."""
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import hashlib

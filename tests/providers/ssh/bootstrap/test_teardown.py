@@ -3,8 +3,6 @@
 Members need their data to start.
 """
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 from contextlib import closing

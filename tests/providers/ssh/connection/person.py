@@ -1,7 +1,5 @@
 """A scripted operator who answers prompts."""
 
-from __future__ import annotations
-
 WAIT = 30.0
 """A generous timeout for operations that take under a second on an idle machine."""
 

@@ -1,7 +1,5 @@
 """Real SSH servers and clients, set up as companies harden them. No server has SFTP."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import shutil

@@ -1,7 +1,5 @@
 """Tests logins to real sshds on loopback: keys, host keys, jump hosts and reconnection."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import socket

@@ -1,7 +1,5 @@
 """A failed login is repeated late, and never with a password. The log of a real sshd is the judge."""
 
-from __future__ import annotations
-
 import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing, suppress

@@ -1,7 +1,5 @@
 """Commands on this host behave as they do behind sshd, and outlive the console."""
 
-from __future__ import annotations
-
 import os
 import random
 import signal

@@ -1,7 +1,5 @@
 """With the same ssh_config, etcdtui must reach exactly the same real sshds as OpenSSH's ssh."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import random

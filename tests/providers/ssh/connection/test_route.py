@@ -1,7 +1,5 @@
 """Compares the route to a host with OpenSSH's own interpretation of the same configuration."""
 
-from __future__ import annotations
-
 import os
 import pwd
 import shutil

@@ -1,7 +1,5 @@
 """etcdtui works if `ssh HOST` gets in, and is refused if ssh is."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

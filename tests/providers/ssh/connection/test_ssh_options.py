@@ -1,7 +1,5 @@
 """Individual ssh_config options, tested against a real sshd."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Tests the host lock, which a command behind a real sshd holds until the connection closes."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator
 from contextlib import closing, contextmanager

@@ -1,7 +1,5 @@
 """The record's scripts in a real shell. The host is a stand-in, so SSH and sudo are not covered."""
 
-from __future__ import annotations
-
 import subprocess
 from types import SimpleNamespace
 from unittest.mock import Mock

@@ -1,7 +1,5 @@
 """Restores and salvages on three SSH hosts with real etcd."""
 
-from __future__ import annotations
-
 import shutil
 import threading
 from contextlib import closing

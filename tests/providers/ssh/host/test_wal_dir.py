@@ -1,7 +1,5 @@
 """The checks of a separate WAL directory before a plan, on local files. No host is involved."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import tempfile

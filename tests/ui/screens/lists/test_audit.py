@@ -1,7 +1,5 @@
 """The audit list pairs the records of direct changes, which have no plan ID in any release."""
 
-from __future__ import annotations
-
 import random
 from datetime import UTC, datetime
 from typing import Any

@@ -1,7 +1,5 @@
 """The cluster list with real clusters: sort order, opening and leaving clusters, and password prompts."""
 
-from __future__ import annotations
-
 import sqlite3
 import threading
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """The lists of leases, users and roles on a real cluster."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager, closing

@@ -1,7 +1,5 @@
 """Advice for the errors of etcd in a pod, where the commands of a host do not apply."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """The form of a check of a pod, and the steps that bring a changed template to the pods."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import wraps
 

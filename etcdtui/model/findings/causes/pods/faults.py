@@ -1,7 +1,5 @@
 """Looks up the state of a pod or a container in the table of reasons, and turns the row into a cause."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from typing import NamedTuple

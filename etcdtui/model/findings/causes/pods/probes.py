@@ -1,7 +1,5 @@
 """Finds the probes of the kubelet that kill a working etcd, or keep its pod from being ready."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """Compares the members' URLs with the Services and the cluster's DNS, which publishes the pods' names."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Finds the reason why Kubernetes does not create, schedule or start a pod."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import replace

@@ -4,8 +4,6 @@ With ``ETCD_DISASTER_RECOVERY=yes``, the script does that if too few of the othe
 all pods were stopped, and also during an alarm. It then leaves a marker, and the next pods do the same.
 """
 
-from __future__ import annotations
-
 from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.model.formats import read_annotations, with_format

@@ -1,7 +1,5 @@
 """Reads the scripts of an image from a running pod. Only planning and plans do this, never a poll."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from etcdtui.errors import ExecTimedOut, NodeError

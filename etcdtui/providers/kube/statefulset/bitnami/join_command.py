@@ -4,8 +4,6 @@ On an empty volume these scripts bootstrap a new cluster, restore a snapshot or 
 their version and on DNS. Plain etcd with ``initial-cluster-state=existing`` can only join or exit.
 """
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Sequence
 

@@ -5,8 +5,6 @@ redirects the output of ``etcdctl member remove`` to a file on the volume, and a
 whose redirection fails. So that file is replaced by a symbolic link that cannot be opened.
 """
 
-from __future__ import annotations
-
 import re
 from pathlib import PurePosixPath
 

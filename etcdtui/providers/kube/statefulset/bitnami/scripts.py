@@ -1,7 +1,5 @@
 """Detects pod scripts that change the member list, in the pod template, the image or ConfigMaps."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from pathlib import PurePosixPath

@@ -1,7 +1,5 @@
 """Archives, restores and reads the data directories of stopped pods."""
 
-from __future__ import annotations
-
 import contextlib
 import hashlib
 import shlex

@@ -1,7 +1,5 @@
 """Finds the etcd data directory when the pod template omits it, e.g. because a start script sets it."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import partial

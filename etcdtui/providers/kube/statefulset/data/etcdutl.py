@@ -1,7 +1,5 @@
 """Looks at a volume with the image's own ``etcdutl snapshot status``, which needs no shell."""
 
-from __future__ import annotations
-
 from etcdtui.errors import NotReadable
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json

@@ -4,8 +4,6 @@ With ``initial-cluster-state: new``, such a pod fails only as long as a member a
 fenced before the last member stops. The fence is a file, which no change of the Kubernetes objects removes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 

@@ -1,7 +1,5 @@
 """Decides whose a helper pod is, so that a plan does not end another console's read of a volume."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection
 

@@ -1,7 +1,5 @@
 """Helper pods: temporary pods that mount the volumes of stopped etcd pods to work on their data."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import time

@@ -1,7 +1,5 @@
 """Stores a note about a pod's PVCs in an annotation, which can be read without a shell."""
 
-from __future__ import annotations
-
 import json
 
 from etcdtui.debug_log import suppress

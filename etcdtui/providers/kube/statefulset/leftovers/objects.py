@@ -1,7 +1,5 @@
 """The leftovers in a StatefulSet and its related objects, each with the function that removes it."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterator
 from functools import partial

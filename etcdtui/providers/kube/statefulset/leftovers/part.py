@@ -1,7 +1,5 @@
 """The `Leftovers` of a StatefulSet: those in its objects, and those on its volumes."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext

@@ -1,7 +1,5 @@
 """The PVCs that removed pods have left behind."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 
 from etcdtui.model.leftovers import VOLUME, Leftover

@@ -1,7 +1,5 @@
 """Decides whether a container's command line starts etcd, or only has the word among its arguments."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """Reads Kubernetes events about a StatefulSet, for the timeline and to explain why a pod does not start."""
 
-from __future__ import annotations
-
 import re
 import threading
 import time

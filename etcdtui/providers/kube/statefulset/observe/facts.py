@@ -1,7 +1,5 @@
 """Reduces the Kubernetes objects of a cluster to facts: for the drift check, and on the readiness of pods."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator, Mapping, Sequence
 

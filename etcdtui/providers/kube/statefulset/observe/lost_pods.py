@@ -1,7 +1,5 @@
 """Finds the pods whose Kubernetes node is not Ready. Their status is outdated, and etcd may still run."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Mapping
 from typing import Any

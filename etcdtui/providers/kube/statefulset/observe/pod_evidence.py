@@ -1,7 +1,5 @@
 """Reads what Kubernetes knows about the pods of a StatefulSet. Only a diagnosis does that, never a poll."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """Reads and watches the StatefulSet and its pods."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import closing

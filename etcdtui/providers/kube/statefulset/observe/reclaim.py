@@ -1,7 +1,5 @@
 """States whether the files of a PVC are deleted with it. The reclaim policy of its volume decides that."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from functools import partial
 

@@ -1,7 +1,5 @@
 """Finds the etcd container and its settings in the JSON of a StatefulSet. Sends no requests."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Callable, Collection, Mapping

@@ -1,7 +1,5 @@
 """Finds the pods that another client has stopped, as with ``kubectl scale``. Their members still count."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import count, takewhile
 

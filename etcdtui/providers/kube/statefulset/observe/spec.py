@@ -3,8 +3,6 @@
 The rules follow ``pkg/controller/statefulset`` in Kubernetes.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace

@@ -1,7 +1,5 @@
 """The observed state of a StatefulSet and its pods, and the nodes derived from it."""
 
-from __future__ import annotations
-
 import re
 import time
 from collections.abc import Iterable, Mapping

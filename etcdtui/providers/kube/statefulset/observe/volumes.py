@@ -3,8 +3,6 @@
 `config` is always the files in the StatefulSet's ConfigMap.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import PurePosixPath

@@ -1,7 +1,5 @@
 """Reads the policies of Argo CD's Applications and ApplicationSets."""
 
-from __future__ import annotations
-
 import shlex
 from fnmatch import fnmatchcase
 

@@ -5,8 +5,6 @@ fails with a conflict. Fields without a manager never conflict. They are not giv
 next apply would then delete everything that we added, including backups.
 """
 
-from __future__ import annotations
-
 import copy
 from typing import Any
 

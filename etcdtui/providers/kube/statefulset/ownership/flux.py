@@ -1,7 +1,5 @@
 """Reads the policies of Flux's Kustomizations and HelmReleases."""
 
-from __future__ import annotations
-
 from etcdtui.providers.kube.connection.api import Api, api_errors
 from etcdtui.providers.kube.statefulset.observe.resources import Json
 from etcdtui.providers.kube.statefulset.ownership.field_owners import managers_of

@@ -3,8 +3,6 @@
 An owner counts as paused only if none of its own owners would resume it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Returns a StatefulSet to its owner after a plan: restores the update strategy and gives up our fields."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from functools import partial

@@ -1,7 +1,5 @@
 """Reads the values and objects of a deployed Helm release from Helm's Secret."""
 
-from __future__ import annotations
-
 import base64
 import re
 from collections.abc import Mapping

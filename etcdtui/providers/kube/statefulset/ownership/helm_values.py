@@ -1,7 +1,5 @@
 """Derives the values with which Bitnami's chart renders a StatefulSet as it is now. Sends no requests."""
 
-from __future__ import annotations
-
 import json
 import re
 from dataclasses import dataclass, field

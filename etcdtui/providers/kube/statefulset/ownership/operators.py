@@ -1,7 +1,5 @@
 """Reads whether the operator behind a controller reference is paused. There is no standard for that."""
 
-from __future__ import annotations
-
 import json
 import re
 

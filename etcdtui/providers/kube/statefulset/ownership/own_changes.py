@@ -1,7 +1,5 @@
 """Records the values that the running plan has written, to notice when another client resets them."""
 
-from __future__ import annotations
-
 import threading
 from functools import partial
 

@@ -1,7 +1,5 @@
 """Explains how to keep a change when Helm, a GitOps tool or kubectl applies the StatefulSet again."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Collection, Iterator
 

@@ -1,7 +1,5 @@
 """Detects other tools that manage a StatefulSet and may revert etcdtui's changes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from enum import Enum

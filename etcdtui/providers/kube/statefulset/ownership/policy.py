@@ -1,7 +1,5 @@
 """The question that is put to every kind of owner: does it reconcile, and would that reset a field?"""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from etcdtui.errors import ProviderError

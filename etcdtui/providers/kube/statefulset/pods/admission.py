@@ -1,7 +1,5 @@
 """Asks the API server, with a dry run, whether the controller could create pods again."""
 
-from __future__ import annotations
-
 import copy
 import re
 from collections.abc import Sequence

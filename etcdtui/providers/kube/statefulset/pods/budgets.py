@@ -1,7 +1,5 @@
 """Evaluates the PodDisruptionBudgets that cover the etcd pods, and updates the one etcdtui manages."""
 
-from __future__ import annotations
-
 import json
 
 from etcdtui.errors import ProviderError

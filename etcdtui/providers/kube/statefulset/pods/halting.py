@@ -4,8 +4,6 @@ A StatefulSet recreates deleted pods and scales down only from the end. But with
 kubelet stops the container and does not start it again.
 """
 
-from __future__ import annotations
-
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.formats import read_annotations

@@ -4,8 +4,6 @@ The hold is a scheduling gate in the pod template. A sync leaves a list entry al
 so the pods that it brings back stay Pending. They count as absent, and the StatefulSet as scaled to 0.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import UTC, datetime
 

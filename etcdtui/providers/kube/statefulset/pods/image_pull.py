@@ -1,7 +1,5 @@
 """Pulls an etcd image onto the members' Kubernetes nodes, by running ``etcd --version`` in temporary pods."""
 
-from __future__ import annotations
-
 import re
 
 from etcdtui.debug_log import suppress

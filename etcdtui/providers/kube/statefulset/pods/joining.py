@@ -5,8 +5,6 @@ pods share. etcd reads them only when it starts with an empty data directory, so
 affected.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 

@@ -1,7 +1,5 @@
 """Starts, stops, restarts, kills and halts pods, and changes the etcd image."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace

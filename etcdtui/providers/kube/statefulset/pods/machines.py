@@ -1,7 +1,5 @@
 """Finds out whether a pod's Kubernetes node can stop and start it, and moves it away from a lost node."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Sequence
 from functools import partial

@@ -1,7 +1,5 @@
 """Finds the Secrets, ConfigMaps and PVCs that a new pod needs. A running pod outlives their deletion."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import partial
 from typing import NamedTuple

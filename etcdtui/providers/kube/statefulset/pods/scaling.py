@@ -1,7 +1,5 @@
 """Adds and removes pods, and replaces their volumes."""
 
-from __future__ import annotations
-
 import json
 import re
 import time

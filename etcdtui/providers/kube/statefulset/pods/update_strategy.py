@@ -3,8 +3,6 @@
 A Kubernetes rolling update ignores etcd's health, so only the plan may replace pods.
 """
 
-from __future__ import annotations
-
 import json
 
 from etcdtui.model.formats import with_format

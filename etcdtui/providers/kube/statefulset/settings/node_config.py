@@ -1,7 +1,5 @@
 """Reads the settings with which a pod would start etcd now."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Finds the Secret from which the pods take etcd's root password, and reads passwords from Secrets."""
 
-from __future__ import annotations
-
 import base64
 from collections.abc import Iterator
 

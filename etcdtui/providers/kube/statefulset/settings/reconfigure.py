@@ -5,8 +5,6 @@ new content and its backup, so neither can exist without the other. The backup o
 because annotations are shown by ``kubectl describe``. Other backups are an annotation.
 """
 
-from __future__ import annotations
-
 import base64
 import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -37,6 +35,7 @@ from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.settings.node_config import read_config, read_launch
 from etcdtui.providers.kube.statefulset.settings.trial_start import try_settings
 from etcdtui.providers.settings.node_files import FileEdit, require_reviewed
+lazy from etcdtui.providers.certs.issue import sign_with
 
 Contents = Mapping[str, str | None]
 """Text by path or key, in base64 for a Secret. None is a key that does not exist."""
@@ -133,8 +132,6 @@ class Reconfiguration:
     revert_settings = restore_files
 
     def sign_with(self, node: str, key_path: str, data: bytes) -> bytes:
-        from etcdtui.providers.certs.issue import sign_with  # noqa: PLC0415  # imports cryptography
-
         return sign_with(self.read_file(node, key_path) or b"", data)
 
     def node_settings(self, node: str) -> tuple[Setting, ...]:

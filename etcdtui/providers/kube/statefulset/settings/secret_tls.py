@@ -1,16 +1,17 @@
 """Finds the CA, client certificate and key in a Secret, regardless of its key names."""
 
-from __future__ import annotations
-
 import base64
 import binascii
 import re
 from collections.abc import Iterable, Mapping
 
+lazy from cryptography import x509
+
 from etcdtui.errors import ProviderError, UsageError
 from etcdtui.etcd.access import ClientTls
 from etcdtui.model.text import sanitize
 from etcdtui.providers.certs.client import CERTIFICATE, PRIVATE_KEY, clean_pem
+lazy from etcdtui.providers.certs.parse import load, public_key_of, public_pem
 
 _CERT = ("tls.crt", "client.crt", "client.pem", "cert.pem", "etcd-client.crt")
 _KEY = ("tls.key", "client.key", "client-key.pem", "key.pem", "etcd-client.key")
@@ -70,8 +71,6 @@ def _decoded(text: str, what: str) -> bytes:
 
 def _is_authority(name: str, data: bytes) -> bool:
     """Return whether a certificate is a CA. If that cannot be parsed, guess from its name."""
-    from cryptography import x509
-
     if name in _CERT:
         return False
     try:
@@ -83,8 +82,6 @@ def _is_authority(name: str, data: bytes) -> bool:
 
 def _best_client_pair(certificates: Mapping[str, bytes], keys: Iterable[bytes]) -> tuple[bytes, bytes]:
     """Return the most likely etcd client certificate and its key; both empty if no pair matches."""
-    from etcdtui.providers.certs.parse import load, public_key_of, public_pem
-
     by_public_key = {public_key_of(clean_pem(key)).pem: key for key in keys}
 
     def unlikely(name: str) -> tuple[bool, bool, bool, str]:

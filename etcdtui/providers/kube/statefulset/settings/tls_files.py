@@ -1,7 +1,5 @@
 """Finds the Secrets and ConfigMaps from which a pod's TLS files are mounted."""
 
-from __future__ import annotations
-
 import base64
 import posixpath
 import time

@@ -1,7 +1,5 @@
 """Runs a trial start in a pod's etcd container; see `etcdtui.providers.settings.trial_start`."""
 
-from __future__ import annotations
-
 import json
 import re
 from dataclasses import replace

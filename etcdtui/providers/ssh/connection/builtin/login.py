@@ -1,7 +1,5 @@
 """SSH authentication with an agent, keys, certificates, passwords and one-time codes."""
 
-from __future__ import annotations
-
 import re
 import threading
 

@@ -1,7 +1,5 @@
 """Offers keys and certificates to a server, in the same order as ssh."""
 
-from __future__ import annotations
-
 import base64
 import binascii
 import contextlib

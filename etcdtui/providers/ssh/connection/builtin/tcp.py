@@ -1,7 +1,5 @@
 """Opens the TCP connection to an SSH server."""
 
-from __future__ import annotations
-
 import errno
 import ipaddress
 import os
@@ -11,6 +9,8 @@ import threading
 import time
 from contextlib import suppress
 from typing import Any
+
+lazy import psutil
 
 from etcdtui.providers.ssh.connection.hop import CLOSE_CHECK_INTERVAL, Hop
 
@@ -84,8 +84,6 @@ def _source_address(hop: Hop, kind: int) -> str:
             addresses = []
         usable = [str(address[0]) for _, _, _, _, address in addresses]
     else:
-        import psutil
-
         interface = psutil.net_if_addrs().get(hop.bind_interface, [])
         usable = [entry.address for entry in interface if entry.family == kind]
         usable.sort(key=_is_local)

@@ -1,7 +1,5 @@
 """A paramiko Transport subclass that behaves more like OpenSSH."""
 
-from __future__ import annotations
-
 import contextlib
 import math
 import socket

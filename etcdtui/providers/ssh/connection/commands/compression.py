@@ -3,8 +3,6 @@
 gzip takes several times as much CPU time on both ends, so simultaneous uploads share its blocks.
 """
 
-from __future__ import annotations
-
 import gzip
 import os
 import shutil

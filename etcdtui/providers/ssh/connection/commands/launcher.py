@@ -4,17 +4,13 @@ sshd passes a command line to the account's login shell, which may be csh or fis
 print text or set a umask. So that shell gets only quoted words without special characters, and starts ``sh``.
 """
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING
+
+lazy import paramiko
 
 from etcdtui.providers.script import Script
-
-if TYPE_CHECKING:
-    import paramiko
 
 RUN = Script('umask 022; export LC_ALL=C; [ "$1" = kill ] || exec "$@"; "$@"')
 """Runs its arguments. Scripts rely on this umask, and the errors of tools are matched in English.

@@ -1,7 +1,5 @@
 """A session whose command is connected by three pipes."""
 
-from __future__ import annotations
-
 import select
 import threading
 import time

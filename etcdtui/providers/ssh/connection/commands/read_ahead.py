@@ -1,7 +1,5 @@
 """Reads files in the same session as a command, which saves a round trip for each."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Sequence
 from dataclasses import replace

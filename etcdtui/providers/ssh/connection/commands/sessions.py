@@ -4,8 +4,6 @@ Commands wait for each other, and take the place of idle sessions. If that is no
 is opened, as ssh does when its master is full.
 """
 
-from __future__ import annotations
-
 import math
 import threading
 import time

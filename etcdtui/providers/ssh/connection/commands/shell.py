@@ -1,7 +1,5 @@
 """Runs commands on a host: to completion, with streamed output, or in the background."""
 
-from __future__ import annotations
-
 import contextlib
 import shlex
 import threading
@@ -10,7 +8,9 @@ from collections.abc import Callable, Generator, Iterator, Sequence
 from concurrent.futures import Future
 from dataclasses import dataclass, field
 from functools import partial
-from typing import TYPE_CHECKING
+
+lazy import paramiko
+lazy from paramiko.ssh_exception import SSHException
 
 from etcdtui.debug_log import suppress, timed
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
@@ -26,12 +26,7 @@ from etcdtui.providers.ssh.connection.commands.sudo import Root, Sudo, logged_na
 from etcdtui.providers.ssh.connection.hop import SessionUse
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.tasks import close_when_done
-
-if TYPE_CHECKING:
-    import paramiko
-
-    from etcdtui.providers.ssh.connection.connection import Connection
-
+lazy from etcdtui.providers.ssh.connection.connection import Connection
 
 TIMEOUT = 10.0
 MAX_DESCRIPTION = 4000
@@ -434,8 +429,6 @@ class Shell:
 
 def _channel_errors() -> tuple[type[Exception], ...]:
     """paramiko raises SSHException if a channel closes while its command is being sent."""
-    from paramiko.ssh_exception import SSHException
-
     return SSHException, EOFError, OSError
 
 

@@ -1,7 +1,5 @@
 """Runs commands as root on a host: directly, or through sudo with or without a password."""
 
-from __future__ import annotations
-
 import re
 import shlex
 import threading
@@ -9,7 +7,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from enum import StrEnum
 from functools import partial
-from typing import TYPE_CHECKING
+
+lazy import paramiko
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError
@@ -21,9 +20,6 @@ from etcdtui.providers.ssh.connection.commands.launcher import RUN, OutputStream
 from etcdtui.providers.ssh.connection.commands.result import CommandResult, last_line
 from etcdtui.providers.ssh.connection.hop import Hop
 from etcdtui.providers.ssh.connection.secrets import Secrets
-
-if TYPE_CHECKING:
-    import paramiko
 
 
 class Root(StrEnum):

@@ -1,11 +1,10 @@
 """Copies a file to a host on the stdin of a command, because a server may have no SFTP."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextlib import closing
 from pathlib import Path
-from typing import TYPE_CHECKING
+
+lazy import paramiko
 
 from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize
@@ -13,9 +12,6 @@ from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.commands.compression import blocks_for, useful_tools
 from etcdtui.providers.ssh.connection.commands.launcher import launch
 from etcdtui.providers.ssh.connection.commands.result import last_line
-
-if TYPE_CHECKING:
-    import paramiko
 
 IDLE_TIMEOUT = 60.0
 _CHUNK = 256 * 1024

@@ -1,7 +1,5 @@
 """Valid key files that ssh refuses, in the form in which secret stores and CI systems deliver them."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Logs in with the operator's ssh, as a master connection that lives no longer than etcdtui."""
 
-from __future__ import annotations
-
 import contextlib
 import math
 import os

@@ -4,8 +4,6 @@ This is the protocol of ``ssh -S`` (PROTOCOL.mux in OpenSSH's source). Unlike th
 process for each channel, and it distinguishes a refused session and a lost link from the exit code 255.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import select

@@ -1,7 +1,5 @@
 """Archives a host's etcd data directory and restores it from a snapshot."""
 
-from __future__ import annotations
-
 import contextlib
 import hashlib
 import json

@@ -1,13 +1,10 @@
 """The record of unfinished operations on one host: a file next to the data directory, or else inside it."""
 
-from __future__ import annotations
-
 import math
 import posixpath
 import threading
 import time
 from collections.abc import Callable
-from typing import TYPE_CHECKING
 
 from etcdtui.model.state.unfinished import (
     MAX_RECORD_BYTES,
@@ -21,9 +18,7 @@ from etcdtui.providers.preludes import EXISTS
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.commands.sudo import Root
 from etcdtui.providers.ssh.host.host import PROBE_TIMEOUT, Host
-
-if TYPE_CHECKING:
-    from etcdtui.providers.ssh.host.files import Files
+lazy from etcdtui.providers.ssh.host.files import Files
 
 READ_INTERVAL = 10.0
 """Minimum seconds between two reads. They run as root if possible, and sudo logs every call."""

@@ -1,7 +1,5 @@
 """Runs a host's etcd on a scratch data directory; see `etcdtui.etcd.salvage.scratch`."""
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Sequence
 from functools import partial

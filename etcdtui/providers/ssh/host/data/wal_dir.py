@@ -1,7 +1,5 @@
 """Checks a separate WAL directory on a host, before a start of etcd and for a new member."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator
 

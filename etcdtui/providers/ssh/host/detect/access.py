@@ -1,7 +1,5 @@
 """Gives the diagnosis access to a host; see `etcdtui.providers.inspection`."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Sequence
 from functools import partial

@@ -1,7 +1,5 @@
 """The containers of Docker, Podman and nerdctl, as the engine's ``inspect`` describes them."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import PurePosixPath

@@ -1,7 +1,5 @@
 """Finds the failed units and mounts without which systemd does not start etcd's unit."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 

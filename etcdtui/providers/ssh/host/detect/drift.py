@@ -1,7 +1,5 @@
 """Collects the facts about a host that the drift check and `etcdtui doctor` judge."""
 
-from __future__ import annotations
-
 from etcdtui.errors import ProviderError
 from etcdtui.model.findings.hosts import HostFacts, failed_login, missing_tool, root_access
 from etcdtui.model.health import Finding

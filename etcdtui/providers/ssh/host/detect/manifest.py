@@ -1,7 +1,5 @@
 """Finds the manifest of etcd's static pod and extracts the etcd container and its flags."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterable, Mapping

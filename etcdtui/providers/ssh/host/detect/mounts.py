@@ -1,7 +1,5 @@
 """Compares a host's fstab and mount units with its real mounts, for etcd's data and WAL directories."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 import shlex

@@ -1,7 +1,5 @@
 """Identifies a static pod, and finds its logs among those of other pods."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """The probe script that inspects etcd on a host, and the parser for its output."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field

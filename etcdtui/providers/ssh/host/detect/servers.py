@@ -1,7 +1,5 @@
 """Finds the server of k3s, RKE2 or k0s on a host, from its service and its configuration files."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Determines the etcd command behind a shell or other wrapper by parsing its command line. Runs nothing."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from pathlib import PurePosixPath

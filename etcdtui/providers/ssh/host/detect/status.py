@@ -1,7 +1,5 @@
 """Describes the state of a host's etcd, including mismatches between its unit, process and data."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from etcdtui.model.cluster import RunState

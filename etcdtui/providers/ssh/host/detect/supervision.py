@@ -3,8 +3,6 @@
 To support another distribution or supervisor, add an entry to `SUPERVISORS`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field

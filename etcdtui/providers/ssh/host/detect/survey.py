@@ -3,8 +3,6 @@
 The script never executes anything that it finds.
 """
 
-from __future__ import annotations
-
 from etcdtui.providers.script import Script, script_file
 from etcdtui.providers.ssh.host.detect.probe import PROBE
 

@@ -1,7 +1,5 @@
 """Recognizes the etcd binary on a host by its contents, and finds the matching snapshot restore tool."""
 
-from __future__ import annotations
-
 from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize
 from etcdtui.providers.offline.sole_member import RecoveryTools

@@ -1,7 +1,5 @@
 """Derives the command and environment of a systemd unit from its properties, without running anything."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field

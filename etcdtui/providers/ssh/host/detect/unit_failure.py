@@ -1,7 +1,5 @@
 """Reads why the last run of a systemd unit has ended, from its properties, its journal and its files."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 import time

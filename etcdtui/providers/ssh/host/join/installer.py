@@ -3,8 +3,6 @@
 A bootstrap takes the items to install from the profile, and an additional host from its siblings.
 """
 
-from __future__ import annotations
-
 import base64
 import shlex
 from collections.abc import Collection, Iterable, Mapping

@@ -1,7 +1,5 @@
 """Issues the certificates that an additional host lacks, and checks the ones that it has."""
 
-from __future__ import annotations
-
 import re
 import time
 from collections.abc import Iterator, Mapping, Sequence

@@ -4,8 +4,6 @@ The files are never copied verbatim. Otherwise root on one host of the cluster c
 the new host.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """Finds the accounts, directories, binaries and files that an additional host needs to match a sibling."""
 
-from __future__ import annotations
-
 import re
 import tempfile
 from collections.abc import Iterator, Sequence

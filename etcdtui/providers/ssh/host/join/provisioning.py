@@ -1,7 +1,5 @@
 """Finds hosts without a member, provisions them like the other hosts, and decommissions or reuses them."""
 
-from __future__ import annotations
-
 import contextlib
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Mapping

@@ -1,7 +1,5 @@
 """Checks a host's binary, ports, disk space and permissions before a member is added."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from urllib.parse import urlsplit
 

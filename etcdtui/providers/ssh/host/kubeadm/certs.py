@@ -1,7 +1,5 @@
 """Implements `Kubeadm` for a host. Private keys stay on the host."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from cryptography.x509.oid import NameOID

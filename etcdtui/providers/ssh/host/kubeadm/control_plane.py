@@ -1,7 +1,5 @@
 """The Kubernetes API server on a member's host, as a dependent of that member."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 import time

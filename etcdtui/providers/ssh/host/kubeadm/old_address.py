@@ -1,7 +1,5 @@
 """Lists the files of a kubeadm control plane that have an old address, and the commands that update them."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 import shlex

@@ -1,7 +1,5 @@
 """Finds kubeadm's certificates on a host. Private keys stay on the host."""
 
-from __future__ import annotations
-
 from etcdtui.providers.certs.kubeadm import KUBECONFIGS, LEAVES, KubeadmFile, KubeadmPki
 from etcdtui.providers.script import Script, script_file
 from etcdtui.providers.ssh.host.tls.content import TLS_CONTENT

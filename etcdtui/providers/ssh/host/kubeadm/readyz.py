@@ -3,8 +3,6 @@
 The server's certificate is only checked for expiry. The request has no secret, and does not leave the host.
 """
 
-from __future__ import annotations
-
 import contextlib
 import re
 import ssl

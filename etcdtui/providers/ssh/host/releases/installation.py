@@ -1,7 +1,5 @@
 """Runs the operator's install command on a host, and finds out what else a new etcd binary affects."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from functools import partial
 

@@ -1,7 +1,5 @@
 """Asks a host's package manager which package owns a file, and proposes the command for another version."""
 
-from __future__ import annotations
-
 import shlex
 
 from etcdtui.providers.script import Script, script_file

@@ -1,7 +1,5 @@
 """The script that replaces an etcd binary which neither a symlink nor a package manages."""
 
-from __future__ import annotations
-
 from etcdtui.providers.script import Script, script_file
 from etcdtui.providers.ssh.host.detect.tools import PROGRAM
 from etcdtui.providers.ssh.host.releases.packages import PACKAGE_OF

@@ -1,7 +1,5 @@
 """The script that unpacks a release on a host. Only plans that run it need tar."""
 
-from __future__ import annotations
-
 from etcdtui.providers.script import Script, script_file
 from etcdtui.providers.ssh.connection.commands.shell import SAFELY
 from etcdtui.providers.ssh.host.files import NOTE

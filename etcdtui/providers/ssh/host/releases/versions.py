@@ -1,7 +1,5 @@
 """Manages etcd versions on a host. They are unpacked side by side, then linked or copied into place."""
 
-from __future__ import annotations
-
 import http.client
 import lzma
 import posixpath

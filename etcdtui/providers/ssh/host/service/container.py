@@ -1,7 +1,5 @@
 """etcd in a container of Docker, Podman or nerdctl that the engine has described."""
 
-from __future__ import annotations
-
 from etcdtui.errors import NodeError
 from etcdtui.model.cluster import RunState
 from etcdtui.model.text import sanitize

@@ -1,7 +1,5 @@
 """Starts, stops and kills etcd on one host, through whichever manager runs it at that moment."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial

@@ -3,8 +3,6 @@
 Only that service keeps etcd stopped: RKE2 writes a removed manifest again, and k0s respawns the process.
 """
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Callable, Iterable, Mapping
 

@@ -1,7 +1,5 @@
 """Copies etcd's binaries out of a static pod's or a container's image. The host usually has none."""
 
-from __future__ import annotations
-
 from etcdtui.model.settings.config_file import load
 from etcdtui.providers.ssh.host.detect.manifest import etcd_container, read_pod
 from etcdtui.providers.ssh.host.host import Host

@@ -4,8 +4,6 @@ etcd up to 3.4 sends only the text of a message to the journal, and its level an
 journal is read as JSON, and each entry becomes the line that etcd would have written to a file.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from datetime import datetime, tzinfo

@@ -4,8 +4,6 @@ After repeated exits, the kubelet waits up to five minutes before it starts a co
 back-off in memory, so a restart of the kubelet ends it. Running containers are not affected by that restart.
 """
 
-from __future__ import annotations
-
 import re
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence

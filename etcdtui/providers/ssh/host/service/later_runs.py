@@ -1,7 +1,5 @@
 """Looks for traces of an etcd that has run on a host after its command was remembered."""
 
-from __future__ import annotations
-
 import posixpath
 
 from etcdtui.debug_log import suppress

@@ -1,10 +1,7 @@
 """Reads a host's etcd log from the journal, a container log or a file."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator
-from typing import TYPE_CHECKING
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError
@@ -17,9 +14,8 @@ from etcdtui.providers.ssh.connection.commands.result import CommandResult
 from etcdtui.providers.ssh.connection.commands.shell import checked
 from etcdtui.providers.ssh.host.detect.unit import journal
 from etcdtui.providers.ssh.host.host import Host
-
-if TYPE_CHECKING:
-    from etcdtui.providers.ssh.host.service.manager import Manager
+lazy from etcdtui.providers.ssh.host.service.manager import Manager
+lazy from etcdtui.providers.ssh.host.service.managers import manager_of
 
 _MAX_MATCHES = 20_000
 _SHARED_LOG_LINES = 20_000
@@ -45,9 +41,6 @@ class HostLog:
 
     @property
     def _manager(self) -> Manager:
-        # `status` of a healthy cluster reads no log, and must not wait for these modules.
-        from etcdtui.providers.ssh.host.service.managers import manager_of
-
         return manager_of(self.host)
 
     def tail(self, lines: int) -> tuple[str, ...]:

@@ -3,8 +3,6 @@
 Each kind has a module, and `etcdtui.providers.ssh.host.service.managers` chooses among them.
 """
 
-from __future__ import annotations
-
 import contextlib
 import shlex
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence

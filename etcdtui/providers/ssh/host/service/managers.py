@@ -1,7 +1,5 @@
 """Chooses the `Manager` for a detected service."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager

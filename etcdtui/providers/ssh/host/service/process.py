@@ -1,7 +1,5 @@
 """etcd as a process that was started manually, or by a supervisor such as runit."""
 
-from __future__ import annotations
-
 import posixpath
 import shlex
 import time

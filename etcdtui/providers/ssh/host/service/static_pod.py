@@ -4,8 +4,6 @@ Moving the manifest is not enough, because the kubelet depends on the API server
 See docs/decisions/0015-static-pods.md.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Sequence
 from urllib.parse import urlsplit

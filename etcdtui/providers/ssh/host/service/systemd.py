@@ -1,7 +1,5 @@
 """etcd as a systemd unit."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Iterable, Sequence

@@ -1,7 +1,5 @@
 """A systemd unit whose etcd logs to a file. systemd's messages, and often a panic, stay in the journal."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Iterable, Iterator

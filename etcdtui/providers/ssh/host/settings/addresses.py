@@ -1,7 +1,5 @@
 """Finds a host's names and addresses, and adapts another member's settings to them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from urllib.parse import urlsplit, urlunsplit

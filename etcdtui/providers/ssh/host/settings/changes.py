@@ -1,7 +1,5 @@
 """Changes each of etcd's settings in the source that defines it."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from etcdtui.errors import NodeError

@@ -1,7 +1,5 @@
 """Edits etcd's settings in the text of environment files, units and manifests."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from functools import partial

@@ -1,7 +1,5 @@
 """Reads the settings and TLS files with which a host would start etcd now. Private keys stay on the host."""
 
-from __future__ import annotations
-
 import contextlib
 import posixpath
 import re

@@ -1,7 +1,5 @@
 """Keeps the probes of etcd's static pod pointed at a URL that etcd listens on."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Mapping

@@ -1,7 +1,5 @@
 """Changes etcd's settings on a host with a backup, and reads the settings of the running process."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace

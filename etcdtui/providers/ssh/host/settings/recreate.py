@@ -1,7 +1,5 @@
 """The manual steps that change a container's definition. That definition belongs to the operator."""
 
-from __future__ import annotations
-
 import posixpath
 import shlex
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """The files and the command line that define a host's etcd, as a value."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 

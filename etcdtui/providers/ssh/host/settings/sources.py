@@ -1,7 +1,5 @@
 """Reads the units, config files and manifests from which a host's etcd gets its settings."""
 
-from __future__ import annotations
-
 import posixpath
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Runs a trial start on a host; see `etcdtui.providers.settings.trial_start`."""
 
-from __future__ import annotations
-
 from etcdtui.errors import NodeError
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.effective import Launch

@@ -1,7 +1,5 @@
 """Locates the TLS files on a host, and signs with a CA key there. Private keys stay on the host."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterable

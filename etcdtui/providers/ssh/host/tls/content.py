@@ -1,7 +1,5 @@
 """Extracts the public content of a TLS file on a host. Private keys stay on the host."""
 
-from __future__ import annotations
-
 import base64
 
 from etcdtui.model.observed.facts import Defect

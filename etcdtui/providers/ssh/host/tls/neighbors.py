@@ -1,7 +1,5 @@
 """Finds the members of other clusters that share TLS files with a host's member."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator, Mapping
 

@@ -1,7 +1,5 @@
 """Advice for Bitnami's chart. It proves nothing about the chart itself."""
 
-from __future__ import annotations
-
 import pytest
 
 from etcdtui.providers.kube.statefulset.observe.pod_evidence import describe_workload

@@ -1,7 +1,5 @@
 """Tests finding a pod's data directory from the log and open files of a real etcd."""
 
-from __future__ import annotations
-
 import subprocess
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The fence on local directories with real etcd. It proves nothing about pods."""
 
-from __future__ import annotations
-
 import contextlib
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """The helper pods that a plan deletes. The API is a fake, so this proves nothing about PVC protection."""
 
-from __future__ import annotations
-
 import json
 import os
 from dataclasses import replace

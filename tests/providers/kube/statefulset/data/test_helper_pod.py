@@ -1,7 +1,5 @@
 """Tests data locations and the helper pod's manifest, without Kubernetes."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

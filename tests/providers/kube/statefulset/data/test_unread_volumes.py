@@ -1,7 +1,5 @@
 """Decisions after a failure in a helper pod. The pods are mocks, so this proves nothing about Kubernetes."""
 
-from __future__ import annotations
-
 from unittest.mock import MagicMock, Mock
 
 import pytest

@@ -1,7 +1,5 @@
 """Manifests, pods and a fake reader, which proves nothing about an API server."""
 
-from __future__ import annotations
-
 import copy
 import functools
 from collections.abc import Mapping

@@ -3,8 +3,6 @@
 Their images are not available, so this proves only that they are parsed correctly, not that they run.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 import pytest

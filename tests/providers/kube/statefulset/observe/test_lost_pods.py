@@ -1,7 +1,5 @@
 """Pods on a Kubernetes node that is not Ready. The conditions are copied from a real cluster."""
 
-from __future__ import annotations
-
 import pytest
 
 from etcdtui.model.cluster import RunState

@@ -1,7 +1,5 @@
 """Tests repeated reads of related objects. The fake API does not prove how Kubernetes orders changes."""
 
-from __future__ import annotations
-
 import copy
 
 import pytest

@@ -3,8 +3,6 @@
 Uses the lab's manifests and API server status objects.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace

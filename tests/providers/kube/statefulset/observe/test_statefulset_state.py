@@ -1,7 +1,5 @@
 """Interpretation of third-party StatefulSets, checked against the rules of the Kubernetes controller."""
 
-from __future__ import annotations
-
 import random
 from typing import Any
 

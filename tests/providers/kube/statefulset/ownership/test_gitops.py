@@ -1,7 +1,5 @@
 """The policies of owners, on stored objects. It proves nothing about their controllers."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from unittest.mock import Mock

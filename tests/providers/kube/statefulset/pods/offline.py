@@ -1,7 +1,5 @@
 """A provider on stored objects. It proves nothing about an API server."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from types import SimpleNamespace
 from typing import Any

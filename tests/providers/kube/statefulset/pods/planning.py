@@ -1,7 +1,5 @@
 """The cluster state of a provider on fake objects. It proves nothing about etcd."""
 
-from __future__ import annotations
-
 from etcdtui.model.cluster import ClusterState, Member, Reading
 from etcdtui.model.state.topology import join_rows
 from etcdtui.providers.kube.provider import KubeProvider

@@ -3,8 +3,6 @@
 Neither Kubernetes nor etcd runs. This checks the calls shown in reviews, not that a server accepts them.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Mapping

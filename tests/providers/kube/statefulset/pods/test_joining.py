@@ -1,7 +1,5 @@
 """Finding and changing the initial-cluster settings of pods that have no per-pod config files."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Plans for pods on lost machines, and advice for kubectl, on a fake API. No server is tested."""
 
-from __future__ import annotations
-
 import copy
 import json
 

@@ -1,7 +1,5 @@
 """Compares the requests in a review with the requests that reach a fake API."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

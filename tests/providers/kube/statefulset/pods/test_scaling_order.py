@@ -1,7 +1,5 @@
 """The order in which a plan adds or removes several members and their pods. No cluster runs."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

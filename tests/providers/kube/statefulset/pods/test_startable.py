@@ -1,7 +1,5 @@
 """The checks before a pod is deleted or promoted. It proves nothing about an API server."""
 
-from __future__ import annotations
-
 from contextlib import nullcontext
 from random import Random
 

@@ -1,7 +1,5 @@
 """Finding certificates in Secrets under the key names that various tools and charts use."""
 
-from __future__ import annotations
-
 import base64
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests which of the processes named etcd is the host's member, and that impostors are ignored."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 from pathlib import Path

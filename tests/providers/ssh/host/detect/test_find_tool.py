@@ -1,7 +1,5 @@
 """Tests the search for etcdutl with stand-in tools. They do not prove the output of the real tools."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 

@@ -1,7 +1,5 @@
 """Detection of etcd's binary, settings and supervisor from canned probe output. No host is contacted."""
 
-from __future__ import annotations
-
 import shlex
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Runs the install script in local shells."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Checks a fake API server through a real sshd. Only the kubeadm lab proves how the real one responds."""
 
-from __future__ import annotations
-
 import contextlib
 import random
 import shutil

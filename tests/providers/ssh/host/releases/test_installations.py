@@ -1,7 +1,5 @@
 """Runs the scripts for plain binaries and install commands in a local shell, without SSH or sudo."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 from types import SimpleNamespace

@@ -1,7 +1,5 @@
 """Repackaged etcd release tarballs, unpacked by the script that runs on hosts."""
 
-from __future__ import annotations
-
 import subprocess
 import tarfile
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Finds etcd's binaries in an image of a real containerd, which runs in namespaces of its own."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """The script that starts an unmanaged etcd process on a host. It is run locally here."""
 
-from __future__ import annotations
-
 import subprocess
 from pathlib import Path
 

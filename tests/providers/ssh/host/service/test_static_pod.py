@@ -1,7 +1,5 @@
 """The parts of static pod control that need no kubelet. tests/labs/kubeadm proves the rest."""
 
-from __future__ import annotations
-
 import contextlib
 import random
 import shutil

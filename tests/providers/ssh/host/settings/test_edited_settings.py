@@ -1,7 +1,5 @@
 """Tests that editing a settings file of any style changes nothing else, and that etcd accepts it."""
 
-from __future__ import annotations
-
 import json
 import random
 import subprocess

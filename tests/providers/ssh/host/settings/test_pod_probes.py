@@ -1,7 +1,5 @@
 """The probes in a manifest follow etcd's listen URLs. A real kubelet judges them in the kubeadm lab."""
 
-from __future__ import annotations
-
 import json
 import random
 

@@ -1,7 +1,5 @@
 """Changed settings are written where the old values are defined, and nothing else is modified."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 from types import SimpleNamespace
