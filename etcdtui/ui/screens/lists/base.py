@@ -55,7 +55,7 @@ class ListAction[T]:
 class ListScreen[T, R](ListSheet[R]):
     """A list of items. A subclass gives their `columns`, `read`, `key_of`, `details` and `actions`.
 
-    `T` is the type of an item, and `R` that of the screen's result.
+    `T` is the type of an item, and `R` is the type of the screen's result.
 
     Only the rows on the screen are formatted, so a list may have hundreds of thousands of items.
     """
