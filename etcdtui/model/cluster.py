@@ -8,6 +8,7 @@ from enum import StrEnum
 from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
+import etcdtui
 from etcdtui.model.cluster_names import shorten
 from etcdtui.model.distributions import Server
 from etcdtui.model.location import Location
@@ -17,8 +18,9 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.suggestions import CURRENT_CONTEXT, Kubectl
 
 if TYPE_CHECKING:
-    from etcdtui.model.monitoring.measures import Measures
-    from etcdtui.model.observed.facts import ClusterFacts
+    # msgspec evaluates the annotations when it decodes the history. It finds these types by their full names.
+    import etcdtui.model.monitoring.measures
+    import etcdtui.model.observed.facts
 
 REVISION_INTERVAL = 10.0
 """Minimum seconds between two entries of the revision history."""
@@ -551,9 +553,9 @@ class ClusterState:
     members_denied: bool = False
     """Whether `members_error` is a missing permission, so that a retry cannot help."""
     # Fully qualified, so that the history can resolve the type and startup does not have to import it.
-    measures: Mapping[str, Measures] = field(default_factory=dict)
+    measures: Mapping[str, etcdtui.model.monitoring.measures.Measures] = field(default_factory=dict)
     """Performance figures by endpoint, for the members whose metrics are scraped."""
-    facts: ClusterFacts | None = None
+    facts: etcdtui.model.observed.facts.ClusterFacts | None = None
     """A summary of the certificates and settings. None until they have been read."""
     backups: BackupState | None = None
     """None if no snapshots are scheduled or their state is unknown."""

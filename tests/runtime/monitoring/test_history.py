@@ -3,6 +3,8 @@
 import os
 import signal
 import sqlite3
+import subprocess
+import sys
 import threading
 import time
 from dataclasses import replace
@@ -232,3 +234,12 @@ def test_old_history_file_is_migrated_and_a_newer_one_is_refused(tmp_path: Path)
         newer.execute("PRAGMA user_version = 99")
     with pytest.raises(OSError, match=r"written by a newer etcdtui \(format 99\)"):
         History(file, pytest.fail)
+
+
+def test_state_is_decoded_by_a_process_that_has_imported_nothing_else() -> None:
+    script = """
+from etcdtui.runtime.monitoring import history
+print(history.decode(b'{"name": "prod"}', history.ClusterState).name)
+"""
+    done = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, check=False)
+    assert (done.stdout, done.stderr) == ("prod\n", "")
