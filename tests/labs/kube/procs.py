@@ -1,8 +1,8 @@
 """Manages the lab's daemons. Each is identified by PID, start time and boot ID, so only ours are stopped."""
 
+import contextlib
 import json
 import os
-import select
 import signal
 import subprocess
 import time
@@ -58,18 +58,14 @@ class Processes:
         return p.pid
 
     def stop(self, name: str, patience: float = 20) -> None:
-        pid = self.pid(name)
-        if pid:
-            try:
-                fd = os.pidfd_open(pid)  # a pidfd cannot signal a later process that reuses the PID
-            except ProcessLookupError:
-                fd = None
-            if fd is not None and self.pid(name) == pid:
-                for s in (signal.SIGTERM, signal.SIGKILL):
-                    signal.pidfd_send_signal(fd, s)
-                    if select.select([fd], [], [], patience)[0]:
-                        break
-                os.close(fd)
+        # Not every Python has pidfds. `pid` compares the start time, so it ignores a PID that was reused.
+        for number in (signal.SIGTERM, signal.SIGKILL):
+            if pid := self.pid(name):
+                with contextlib.suppress(ProcessLookupError):
+                    os.kill(pid, number)
+            end = time.monotonic() + patience
+            while self.pid(name) and time.monotonic() < end:
+                time.sleep(0.05)
         (self.run / f"{name}.json").unlink(missing_ok=True)
 
     def wait(self, what: str, ready: Callable[[], object], seconds: float, name: str) -> None:
