@@ -5,10 +5,13 @@ import re
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import IO, Any
+lazy import ctypes
 lazy import ssl
 lazy import tempfile
 
 from etcdtui.errors import NotPermitted
+
+_MFD_CLOEXEC = 1
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,10 +46,23 @@ class ClientTls:
 
 def anonymous_file() -> IO[bytes]:
     """Return a file without a name, in memory if the system supports it. Closing it deletes it."""
-    if hasattr(os, "memfd_create"):
-        return os.fdopen(os.memfd_create("client"), "w+b")
+    return memory_file() or tempfile.TemporaryFile()
 
-    return tempfile.TemporaryFile()
+
+def memory_file() -> IO[bytes] | None:
+    """Return a file that exists only in memory; None if the system has no such files. Raises OSError."""
+    if hasattr(os, "memfd_create"):
+        return os.fdopen(os.memfd_create("etcdtui"), "w+b")
+
+    # A Python that was built for an old glibc, such as conda-forge's, omits that function on every system.
+    create = getattr(ctypes.CDLL(None, use_errno=True), "memfd_create", None)
+    if create is None:
+        return None
+
+    descriptor = create(b"etcdtui", _MFD_CLOEXEC)
+    if descriptor < 0:
+        raise OSError(ctypes.get_errno(), os.strerror(ctypes.get_errno()))
+    return os.fdopen(descriptor, "w+b")
 
 
 @dataclass(frozen=True, slots=True)

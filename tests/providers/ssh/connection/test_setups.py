@@ -356,7 +356,7 @@ def test_paramiko_takes_over_if_ssh_fails_by_itself(site, monkeypatch, fault):
         site.client("HostKeyAlgorithms rsa-sha2-512")
     else:
         # As on macOS.
-        monkeypatch.delattr(os, "memfd_create")
+        monkeypatch.setattr("etcdtui.providers.ssh.connection.openssh.key_files.memory_file", lambda: None)
         site.key.chmod(0o644)
     connection = connect(site).host("db").connection
     assert connection.fallback_reason and not connection.openssh_reason

@@ -5,6 +5,7 @@ import os
 from pathlib import Path
 
 from etcdtui.debug_log import suppress
+from etcdtui.etcd.access import memory_file
 from etcdtui.model.text import sanitize
 
 
@@ -28,10 +29,11 @@ def repaired_copy(file: str, link: Path, resources: contextlib.ExitStack) -> boo
     with suppress(OSError):
         key = _private_key(file)
         repaired = b"".join(line.strip() + b"\n" for line in key.strip().splitlines())
-        if (repaired != key or exposure_warning(file)) and hasattr(os, "memfd_create"):
-            copy = resources.enter_context(os.fdopen(os.memfd_create("key"), "wb", 0))
+        if (repaired != key or exposure_warning(file)) and (copy := memory_file()):
+            resources.enter_context(copy)
             os.fchmod(copy.fileno(), 0o600)
             copy.write(repaired)
+            copy.flush()
             # ssh closes the descriptors that it inherits.
             link.symlink_to(f"/proc/{os.getpid()}/fd/{copy.fileno()}")
             for suffix in (".pub", "-cert.pub"):
