@@ -20,6 +20,7 @@ from etcdtui.model.views.tables import status_columns
 from etcdtui.paths import replace_file, state_dir
 from etcdtui.runtime import lost_terminal
 from etcdtui.runtime.session import Session
+from etcdtui.suggestions import Command as Suggestion
 from etcdtui.suggestions import Option, is_plain_word
 from etcdtui.ui.console import AboutMember, Console
 from etcdtui.ui.flow import ActionFlow
@@ -42,7 +43,6 @@ lazy from etcdtui.ops.registry import ACTIONS
 lazy from etcdtui.ops.shortcuts import SHORTCUTS, Shortcut
 lazy from etcdtui.providers.setup.vacancy import Vacancy
 lazy from etcdtui.runtime.fleet import Fleet
-lazy from etcdtui.suggestions import Command as Suggestion
 lazy from etcdtui.ui.custom_commands import start_own_command
 lazy from etcdtui.ui.screens.adopt import AdoptPanel
 lazy from etcdtui.ui.screens.charts import ChartsScreen

@@ -1,7 +1,5 @@
 """Sorts the records on the nodes and the plans of this account into unfinished operations and advice."""
 
-# Most sessions see neither a record nor a plan, and so need none of the late imports.
-
 import os
 from collections.abc import Callable, Iterator
 from dataclasses import replace
