@@ -9,7 +9,7 @@ import sys
 from unittest.mock import patch
 
 from etcdtui.cli.entrypoint import main
-from tests.cli.command import Cli
+from tests.cli.command import Cli, environment
 from tests.support.releases import USUAL
 from tests.support.tools import etcd as etcd_binary
 
@@ -40,7 +40,7 @@ class Both:
         given = io.TextIOWrapper(io.BytesIO(stdin.encode()))
         environ = self._cli.environ(**{"ETCDCTL_ENDPOINTS": ",".join(self.urls), **env})
         with (
-            patch.dict(os.environ, environ, clear=True),
+            environment(environ),
             patch.object(sys, "stdin", given),
             contextlib.redirect_stdout(out),
             contextlib.redirect_stderr(err),
