@@ -1,7 +1,9 @@
 """Tests that secrets stay off the disk, with any build of Python."""
 
 import ctypes
+import errno
 import os
+import subprocess
 import sys
 from pathlib import Path
 
@@ -31,3 +33,19 @@ def test_anonymous_file_works_on_a_system_without_files_in_memory(monkeypatch):
         file.seek(0)
         assert file.read() == b"key"
         assert os.fstat(file.fileno()).st_nlink == 0
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="needs Linux's files in memory")
+def test_failure_of_the_c_library_is_raised_with_its_error():
+    script = """
+import ctypes, os, resource
+from etcdtui.etcd.access import memory_file
+vars(os).pop("memfd_create", None)
+resource.setrlimit(resource.RLIMIT_NOFILE, (0, 0))
+try:
+    memory_file()
+except OSError as error:
+    print(error.errno)
+"""
+    done = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, check=True)
+    assert int(done.stdout) == errno.EMFILE
