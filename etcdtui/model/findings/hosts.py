@@ -38,6 +38,8 @@ class HostFacts(NamedTuple):
     """The reason why its running etcd does not respond."""
     unsearched: str = ""
     """For a host without etcd, the reason why the search may have missed a member's data."""
+    others: Sequence[str] = ()
+    """A description of each running etcd that is not the member. Untrusted text."""
 
 
 @observing
@@ -101,6 +103,7 @@ def _not_found(row: EndpointRow, member: Member, host: HostFacts) -> Finding:
         f"member {sanitize(member.label)} ({member.hex_id}) is down, and nothing on {sanitize(host.name)} is "
         "set up to run it"
     )
+    text += "".join(f"; {sanitize(other, 200)}" for other in host.others)
     name = member.label if is_plain_word(member.label) else member.hex_id
     start = Command.action("start", name).with_option("data_dir", "DIR")
     steps = [run("if its data is on the host, run", start)]

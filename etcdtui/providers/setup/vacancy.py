@@ -49,7 +49,7 @@ def _on_hosts(provider: SshProvider) -> Vacancy | None:
         return Vacancy(profile, place, searched) if planned.is_untouched() else None
 
     hosts = provider.hosts().values()
-    if not hosts or not all(host.probed and host.available and not host.probe_failed for host in hosts):
+    if not hosts or any(not host.probed or host.probe_failed or provider.is_node(host) for host in hosts):
         return None
 
     searched = "Searched the processes, systemd units, static pods and containers."

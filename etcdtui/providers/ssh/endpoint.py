@@ -175,6 +175,8 @@ class TunneledEndpoint:
         self._pause = _PAUSE
         self._dialed_container: tuple[str, str] | None = None
         """The container and its run at that time. After a restart, its address may belong to another one."""
+        self._dialed_url = url
+        """The URL on the host at that time. It changes once etcd is known to serve only on loopback."""
         self._dialed_before_probe = False
         """Whether we dialed with TLS before the host's probe had found its TLS files."""
         for name in READS:
@@ -296,7 +298,8 @@ class TunneledEndpoint:
         # The first probe of a slow or rebooted host ends after `connect`.
         has_unlocked = host.detection.hidden_settings is not None and host.reveal_address()
         is_probed_now = has_unlocked or (self._dialed_before_probe and host.probed)
-        if is_probed_now or self._dialed_container != _container_run(host):
+        has_moved = self._inner is not None and self._dialed_url != host.served_at(self.target.url)
+        if is_probed_now or has_moved or self._dialed_container != _container_run(host):
             self._reconnect()
         self._skip_back_off(host)
         if not self._closed and (inner := self._inner or self._dial(host)):
@@ -320,6 +323,7 @@ class TunneledEndpoint:
         """Return a new connection, or the one of a thread that was faster. None if closed meanwhile."""
         is_before_probe = is_tls(self.target.url) and not host.probed
         container = _container_run(host)
+        served = host.served_at(self.target.url)
         inner, tunnel = self._make(host)
         with self._lock:
             if self._inner is None and not self._closed:
@@ -328,6 +332,7 @@ class TunneledEndpoint:
                 self._dialed_host = host
                 self._dialed_before_probe = is_before_probe
                 self._dialed_container = container
+                self._dialed_url = served
                 self.target = replace(self.target, tls=inner.target.tls)
             current = self._inner
             callbacks = tuple(self._callbacks)

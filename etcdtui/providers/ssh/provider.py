@@ -113,6 +113,7 @@ class SshProvider(Provider, LoggedIn):
         self._forbidden: set[HostId] = set()
         self._listed_urls: frozenset[str] = frozenset()
         """The client URLs in the cluster's member list."""
+        self._listed_members: Sequence[Member] = ()
         self.notes: tuple[str, ...] = ()
         self.stopped = StoppedMembers(
             self._inventory, self._tasks, self._make_finder, lambda: self._on_change()
@@ -243,6 +244,8 @@ class SshProvider(Provider, LoggedIn):
             # The first poll shares these probes, and a sudo password may have revealed more since.
             self._probe(time.monotonic())
         self._inventory.require_cluster(timeout, began)
+        if self.profile.bootstrap is None and self.stopped.identify_now():
+            self._probe(time.monotonic())
         if not all(host.detection.is_complete for host in self._inventory.by_id.values()):
             self._shared_from = time.monotonic()
         down = [f"{h.name}: {h.connection.why()}" for h in hosts.values() if h not in up]
@@ -254,7 +257,9 @@ class SshProvider(Provider, LoggedIn):
         """Check the access to this host's etcd. If it does not respond, look for the other members."""
         if host.container:
             return
-        if host.is_vacant and self.profile.bootstrap is None:
+        if self.profile.bootstrap is None and self.stopped.identify_now():
+            host.wait(CONNECT_TIMEOUT, time.monotonic())
+        elif self.profile.bootstrap is None and host.is_vacant:
             self.stopped.examine_now(host)
         try:
             this_host.require_etcd(host, self.client_tls, may_be_free=len(self._inventory.by_id) > 1)
@@ -327,7 +332,7 @@ class SshProvider(Provider, LoggedIn):
 
     def seeds(self) -> tuple[str, ...]:
         """Return the client URLs that etcd advertises on each host, or the host's default URL."""
-        hosts = (host for host in self._inventory.confirmed() if not host.available)
+        hosts = filter(self.is_node, self._inventory.confirmed())
         urls = [url for host in hosts if host.probed or not host.container for url in self._urls(host)]
         return tuple(dict.fromkeys([*urls, *self._inventory.peer_seeds]))
 
@@ -388,10 +393,14 @@ class SshProvider(Provider, LoggedIn):
 
     def discover(self, members: Sequence[Member]) -> None:
         self._listed_urls = frozenset(url for member in members for url in member.client_urls)
+        self._listed_members = members
         self._inventory.learn(members)
         self.stopped.begin_listing(has_member_list=bool(members))
 
     def search(self, polled: Polled) -> NodeSearch:
+        for host in self._inventory.by_id.values():
+            host.cluster_id = polled.cluster_id or host.cluster_id
+
         # A `bootstrap` section says how each member runs.
         search = self.stopped.search(polled) if self.profile.bootstrap is None else NodeSearch.DONE
         return NodeSearch.ASKING if search is NodeSearch.RUNNING and self._secrets.open else search
@@ -418,23 +427,34 @@ class SshProvider(Provider, LoggedIn):
         self._inventory.reconcile()
         confirmed = self._inventory.confirmed()
         return tuple(
-            self._node(host, not_before) for host in hosts if host in confirmed and not host.available
+            self._node(host, not_before) for host in hosts if host in confirmed and self.is_node(host)
         )
+
+    def is_node(self, host: EtcdHost) -> bool:
+        """Return whether a host is shown. Without data, only one whose unit has failed to run a member is."""
+        if not host.available:
+            return True
+        if not host.detection.has_failed_unit or self.profile.bootstrap is not None:
+            return False
+        if self._listed_members:
+            return any(member.started and host.is_address_of(member) for member in self._listed_members)
+        # Beside a cluster that is down, it is a spare. A restore must not make it a member.
+        return all(other.available for other in self._inventory.confirmed())
 
     def location(self) -> Location:
         return location_of(self._inventory.by_id.values(), self.name)
 
     def note(self) -> str:
         """Return a note that lists the hosts that are free for a new member."""
-        free = [host.name for host in self._inventory.by_id.values() if host.available]
+        free = [host.name for host in self._inventory.by_id.values() if not self.is_node(host)]
         return f"free: {sanitize(', '.join(free))}" if free else ""
 
     def findings(self, state: ClusterState) -> tuple[Finding, ...]:
         """Return mismatches between members, units, processes and data."""
         lacks_host = not state.rows or any(not row.node and not row.reading.answered for row in state.rows)
-        return tuple(
-            drift([host_facts(host, is_suspect=lacks_host) for host in self.hosts().values()], state)
-        )
+        hosts = self.hosts().values()
+        facts = [host_facts(host, has_etcd=self.is_node(host), is_suspect=lacks_host) for host in hosts]
+        return tuple(drift(facts, state))
 
     def _node(self, host: EtcdHost, not_before: float) -> Node:
         # A recovery leaves out unreachable hosts. A jump host's refusal says nothing about the host.

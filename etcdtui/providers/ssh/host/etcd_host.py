@@ -10,7 +10,7 @@ from etcdtui.config.remote import HostTls
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, NotYet, OutcomeUnknown, ProviderError, Unreachable
 from etcdtui.etcd.access import ClientTls
-from etcdtui.model.cluster import Node, RunState
+from etcdtui.model.cluster import Member, Node, RunState
 from etcdtui.model.settings.effective import split_urls
 from etcdtui.model.state.advertised import is_loopback, parse_ip
 from etcdtui.model.text import sanitize, si_bytes
@@ -84,8 +84,10 @@ class EtcdHost(Host):
     ) -> None:
         super().__init__(name, connection, shell, configured, address, hints, container)
         self.records = HostRecords(self, lambda: self.files)
-        self.unsearched = "the host was not searched"
-        """The reason why the search for a stopped member may have missed one. Untrusted text."""
+        self.unused_copies: tuple[str, ...] = ()
+        """The directories with the member's data that its replacement leaves as they are."""
+        self.cluster_id = 0
+        """The ID of the profile's cluster; 0 until a member has responded."""
         self._trouble = ("", 0.0)
         self._failure = ("", "")
         self._report = NodeReport(Node(name))
@@ -118,6 +120,19 @@ class EtcdHost(Host):
     def is_vacant(self) -> bool:
         """See `Detection.is_vacant`."""
         return not self.probe_failed and self.detection.is_vacant(self.configured)
+
+    @property
+    def is_unconfirmed(self) -> bool:
+        """Whether its etcd is standalone, and runs or has failed, but may not be the cluster's."""
+        known = self.detection
+        is_in_use = self.probed_pid is not None or known.has_failed_unit
+        return known.is_standalone and is_in_use and not known.is_confirmed
+
+    def is_address_of(self, member: Member) -> bool:
+        """Return whether a member has this host's name, or one of its names in a URL."""
+        names = {self.name, self.given_name, self.address, self.connection.hop.host.lower()} - {""}
+        urls = (*member.peer_urls, *member.client_urls)
+        return member.name == self.name or any(urlsplit(url).hostname in names for url in urls)
 
     @cached_property
     def log(self) -> HostLog:

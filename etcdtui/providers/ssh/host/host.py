@@ -47,8 +47,15 @@ from etcdtui.providers.ssh.host.detect.manifest import (
     read_pod,
     settings_in,
 )
+from etcdtui.providers.ssh.host.detect.other_etcd import (
+    is_local_only,
+    is_standalone,
+    listening_urls,
+    set_aside,
+)
 from etcdtui.providers.ssh.host.detect.probe import (
     PROBE,
+    OtherEtcd,
     ProbedProcess,
     ProbeResult,
     parse_probe,
@@ -165,6 +172,27 @@ class Detection:
     """The reason why etcd's settings, and with them its URLs, cannot be read without root."""
     files: Mapping[str, str] = field(default_factory=dict, repr=False)
     """By path, the texts that the last full probe has read. The next one reads them again in its command."""
+    others: tuple[OtherEtcd, ...] = ()
+    is_confirmed: bool = False
+    """Whether a standalone etcd on this host is known to be the cluster's."""
+
+    @property
+    def is_standalone(self) -> bool:
+        """Whether etcd's settings are known, and name no cluster."""
+        return self.etcd.is_plain and self.hidden_settings is None and is_standalone(self.etcd.settings)
+
+    @property
+    def has_failed_unit(self) -> bool:
+        """Whether the unit has failed, or is being started."""
+        state = self.probe.unit.get("ActiveState") if self.probe and self.etcd.unit else None
+        return state in ("failed", "activating")
+
+    @property
+    def has_lost_process(self) -> bool:
+        """Whether only a command is remembered, whose data directory is gone."""
+        is_remembered = self.etcd.manager is ServiceManager.PROCESS and self.etcd.found is None
+        probe = self.probe
+        return is_remembered and probe is not None and not probe.processes and probe.data == "absent"
 
     def answer(self, not_before: float, *, full: bool) -> ProbeResult | None:
         """Return the last probe if it began late enough, and is of the required kind."""
@@ -239,6 +267,8 @@ class Host:
         """The inventory gives it a file."""
         self.on_start: Callable[[], None] = lambda: None
         """Called when a probe finds that etcd has started. It must not block."""
+        self.unsearched = "the host was not searched"
+        """The reason why the search for a stopped member may have missed one. Untrusted text."""
         self._name = name
         self._keeps_name = bool(address or container)
         self._detection = Detection()
@@ -269,7 +299,8 @@ class Host:
     @property
     def other_units(self) -> frozenset[str]:
         """The units of other clusters that probes leave out."""
-        return self._detection.other_units or frozenset()
+        known = self._detection
+        return frozenset(other.unit for other in known.others if other.unit) | (known.other_units or set())
 
     def take_member_name(self, taken: Container[str]) -> None:
         """Take the name of the host's member, at most once, unless it is in `taken`."""
@@ -401,6 +432,24 @@ class Host:
         """Run a full probe now, because the host's files have changed."""
         self.forget(detected)
         return self.probe(full=True)
+
+    def confirm(self) -> None:
+        """Record that the detected etcd is the cluster's, so that its loopback URLs may be used."""
+        with self._cv:
+            confirmed = replace(self._detection, is_confirmed=True)
+            self._detection = replace(confirmed, etcd=_with_client_urls(confirmed))
+
+    def rule_out(self, cluster_id: int = 0) -> None:
+        """Record that the detected etcd is not the member, and detect the host again without it."""
+        with self._cv:
+            known = self._detection
+            etcd = known.etcd
+            pid = known.pid(self.configured)
+            other = OtherEtcd(etcd.unit, pid, etcd.argv, etcd.data_dir, cluster_id, is_ruled_out=True)
+            # A process that ran beside it may be the member.
+            earlier = [other for other in known.others if other.is_ruled_out]
+            self._detection = replace(known, others=(*earlier, other), is_confirmed=False)
+        self.refresh()
 
     def take_found(self, detected: DetectedService) -> None:
         """Use the result of a search. The host was never free, so it may still be named after its member."""
@@ -551,6 +600,7 @@ class _Detector:
         self.etcd = known.etcd
         self._last_probe = known.probe
         self._beside = known.other_units
+        self._others = known.others
         self._read_errors = dict(known.read_errors)
         self._first_survey: _Survey | None = None
         self._read_ahead: Mapping[str, bytes | None] = {}
@@ -575,6 +625,8 @@ class _Detector:
             # Only a requested probe takes a second session. A poll must not cause a further login.
             self._saved_command = self._host.connection.tasks.submit("saved command", self._host.kept)
         probe = self._probe_fully(timeout)
+        self._others += tuple(detect.running_beside(probe, self.configured, self.etcd, self._read))
+        set_aside(probe, self._others)
         self._host.hints.subjects = subjects = self._subjects(self.etcd)
         if (first := self._first_survey) and not probe.data and first.subjects.includes(subjects):
             hinted = first.result_for(subjects)
@@ -582,11 +634,12 @@ class _Detector:
             probe.space = hinted.space
         new = replace(
             new, probe=probe, is_full=True, etcd=self.etcd, probed=True, unlisted=probe.unlisted,
-            other_units=self._beside, read_errors=self._read_errors, files=self._files,
+            other_units=self._beside, others=self._others, read_errors=self._read_errors, files=self._files,
             machine=probe.host and machine_label(probe.host, probe.machine_id),
         )  # fmt: skip
         is_available = self._is_available(probe) and self._host.unread_settings(new) is None
-        return replace(new, available=is_available, hidden_settings=self._hidden_settings(new, probe))
+        new = replace(new, available=is_available, hidden_settings=self._hidden_settings(new, probe))
+        return replace(new, etcd=_with_client_urls(new))
 
     def _hidden_settings(self, new: Detection, probe: ProbeResult) -> Unknown | None:
         if self.shell.has_passwordless_root() or self.etcd.contained:
@@ -669,6 +722,7 @@ class _Detector:
                 f"{self._host.name}: its processes cannot be listed", "check that grep works there"
             )
         probe = detect.exclude_unrelated_processes(probe, self.configured, detected, self.shell.uid)
+        set_aside(probe, self._others)
         if full:
             exclude_others(probe, self.configured, detected, self._read)
         elif self._last_probe is not None:
@@ -759,7 +813,10 @@ class _Detector:
         if not self._runs(probe) and not is_settled:
             # Prefer the saved command of a process that etcdtui stopped over a unit that never ran.
             detected = self._stopped_process(probe, detected)
-        elif self._runs(probe) and not configured:
+        elif (
+            self._runs(probe) and not configured and not (detected.unit and is_standalone(detected.settings))
+        ):
+            # The empty etcd that a package starts at boot must not erase the member's command.
             self._host.last_process.note(detected, probe.machine_id, probe.pids)
         if detected.found is not None and not detected.found.is_chosen:
             probe, detected = self._unless_set_up(probe, detected, timeout)
@@ -883,6 +940,8 @@ class _Detector:
     def _recorded(self, detected: DetectedService, raw: Mapping[str, Any]) -> DetectedService:
         with suppress(ValueError, KeyError, TypeError):
             argv = tuple(str(word) for word in raw["argv"])
+            if any(other.is_ruled_out and other.argv == argv for other in self._others):
+                return detected
             log = self.configured.log_file or str(raw["log"])
             env = {str(key): str(value) for key, value in raw.get("env", {}).items()}
             cwd, supervisor = str(raw.get("cwd", "")), supervisor_named(raw.get("supervisor", ""))
@@ -899,6 +958,18 @@ class _Detector:
                 recorded_at=float(raw.get("seen_at") or raw.get("saved_at") or 0),
             )  # fmt: skip
         return detected
+
+
+def _with_client_urls(known: Detection) -> DetectedService:
+    """Apply etcd's default client URL. A loopback URL is used only once it cannot be a package's etcd."""
+    etcd = known.etcd
+    urls = None
+    if etcd.is_plain and known.hidden_settings is None:
+        if etcd.settings.get("advertise-client-urls"):
+            urls = () if is_local_only(etcd.settings) and not known.is_confirmed else None
+        elif etcd.peer_urls or known.is_confirmed:
+            urls = listening_urls(etcd.settings)
+    return replace(etcd, reached_at=urls)
 
 
 def _keep_container(probe: ProbeResult, detected: DetectedService) -> None:

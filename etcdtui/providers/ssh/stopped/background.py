@@ -9,6 +9,7 @@ from etcdtui.errors import EtcdtuiError
 from etcdtui.providers.parts.reading import NodeSearch, Polled
 from etcdtui.providers.ssh.connection.hop import CONNECT_TIMEOUT
 from etcdtui.providers.ssh.inventory import HostInventory
+from etcdtui.providers.ssh.stopped.doubts import is_in_doubt
 from etcdtui.tasks import Tasks
 lazy from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 lazy from etcdtui.providers.ssh.stopped.finder import Finder
@@ -51,6 +52,16 @@ class StoppedMembers:
         self._load().examine(host)
         host.wait(CONNECT_TIMEOUT, time.monotonic())
 
+    def identify_now(self) -> bool:
+        """Decide whether an etcd on loopback is the cluster, and return whether there was one. Blocks."""
+        hosts = self._inventory.confirmed()
+        has_doubt = any(host.is_unconfirmed and not host.etcd.client_urls for host in hosts)
+        if not has_doubt or any(host.etcd.peer_urls for host in hosts):
+            return False
+
+        self._load().run(Polled(lacks_member_list=True))
+        return True
+
     def retry(self) -> None:
         """Repeat the searches that have found nothing, for example after a declined password."""
         if self._finder is not None:
@@ -68,7 +79,9 @@ class StoppedMembers:
 
         hosts = self._inventory.confirmed()
         is_missing = any(member.id not in polled.answering for member in polled.members)
-        return any(host.etcd.found or (is_missing and host.is_vacant) for host in hosts)
+        if any(host.etcd.found or (is_missing and host.is_vacant) for host in hosts):
+            return True
+        return any(is_in_doubt(host, hosts, polled) for host in hosts)
 
     def _load(self) -> Finder:
         self._finder = self._finder or self._make_finder()

@@ -19,7 +19,7 @@ from etcdtui.providers.ssh.host.settings.addresses import host_addresses
 from etcdtui.providers.ssh.host.tls.neighbors import neighbor_host
 from etcdtui.providers.ssh.naming import addresses_of
 from etcdtui.providers.ssh.stopped.copies import FoundCopy, Wanted, find_copies
-from etcdtui.providers.ssh.stopped.drafts import StartDraft, other_directory, sibling_draft
+from etcdtui.providers.ssh.stopped.drafts import StartDraft, other_directory, own_drafts, sibling_draft
 from etcdtui.providers.ssh.stopped.proposal import ProposalFacts, propose, without_command
 from etcdtui.providers.ssh.stopped.traces import Traces, search, search_deeper
 
@@ -85,6 +85,21 @@ class Examination:
             return ExaminationResult(self._service(self._likeliest(copies), traces))
         return ExaminationResult(unsearched=self._gap(traces))
 
+    def finds_other_data(self) -> bool:
+        """Return whether a member has used data on this host, apart from that of the detected etcd."""
+        host = self._host
+        in_use = host.etcd.data_dir
+        traces = search(host, [in_use, *_USUAL_FILES, *self._model_paths()])
+        if self._wanted.members:
+            search_deeper(host, traces)
+
+        host.unsearched = self._gap(traces)
+        copies = [copy for copy in self._own_copies(traces) if copy.path != traces.real(in_use)]
+        if self._wanted.members:
+            return bool(copies)
+        # Any account can leave data in /tmp, and the data of a standalone etcd belongs to no other host.
+        return any(self._is_trusted(copy) and copy.stored.data.members > 1 for copy in copies)
+
     def _own_copies(self, traces: Traces) -> list[FoundCopy]:
         return [copy for copy in find_copies(self._host, traces, self._wanted) if self.is_here(copy.member)]
 
@@ -111,7 +126,7 @@ class Examination:
         if (self._wanted.members or named) and self._unlock():
             self._check_still_vacant()
 
-        likely = [*named, *_USUAL_FILES, *(path for model in self._models for path in model.paths())]
+        likely = [*named, *_USUAL_FILES, *self._model_paths()]
         likely += (path for unit in self._units for path in (unit.data_dir, unit.wal_dir))
         traces = search(host, likely)
 
@@ -121,6 +136,9 @@ class Examination:
             del self._units
             return self._search(*named)
         return traces
+
+    def _model_paths(self) -> list[str]:
+        return [path for model in self._models for path in model.paths()]
 
     def _unlock(self) -> bool:
         return not self._host.shell.has_passwordless_root() and self._host.shell.unlock()
@@ -158,12 +176,9 @@ class Examination:
 
     def is_here(self, member: Member) -> bool:
         """Return whether the member's peers look for it on this host. A copy elsewhere is only a backup."""
-        host = self._host
-        names = (host.given_name, host.address, host.connection.hop.host.lower())
-        peer_hosts = addresses_of(replace(member, client_urls=()))
-        return bool(peer_hosts) and (
-            member.name == host.name or any(name in names or self._address(name) for name in peer_hosts)
-        )
+        peer = replace(member, client_urls=())
+        peer_hosts = addresses_of(peer)
+        return bool(peer_hosts) and (self._host.is_address_of(peer) or any(map(self._address, peer_hosts)))
 
     def _address(self, name: str) -> str:
         """Return the IP address of this host that a name stands for; empty if it stands for another host."""
@@ -186,9 +201,18 @@ class Examination:
         if self._wanted.members:
             return copies
 
-        uid = self._host.shell.uid
-        copies = [copy for copy in copies if copy.wal.owner < _FIRST_USER or copy.wal.owner == uid] or copies
+        copies = list(filter(self._is_trusted, copies)) or copies
         return [copy for copy in copies if copy.stored.data.has_writes or copy.stored.data.empty] or copies
+
+    def _is_trusted(self, copy: FoundCopy) -> bool:
+        return copy.wal.owner < _FIRST_USER or copy.wal.owner == self._host.shell.uid
+
+    def _place(self, copies: Sequence[FoundCopy], traces: Traces) -> str:
+        """Return `Found.place`."""
+        usual = {traces.real(path) for path in self._model_paths()}
+        places = [copy.path for copy in copies if copy.path in usual]
+        places += (copy.path for copy in copies if any(own_drafts(copy, traces, {})))
+        return places[0] if places else ""
 
     def _service(
         self, copies: Sequence[FoundCopy], traces: Traces, *, is_chosen: bool = False
@@ -200,6 +224,7 @@ class Examination:
             tuple(other.path for other in copies),
             copy.stored,
             is_chosen=is_chosen,
+            place=self._place(copies, traces),
         )
 
         paths = {traces.real(posixpath.normpath(unit.data_dir)): unit for unit in self._units}

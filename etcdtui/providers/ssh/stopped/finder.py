@@ -11,7 +11,9 @@ from etcdtui.providers.ssh.connection.hop import HostId
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.inventory import HostInventory
 from etcdtui.providers.ssh.stopped.copies import Wanted
+from etcdtui.providers.ssh.stopped.doubts import is_in_doubt
 from etcdtui.providers.ssh.stopped.examination import Examination, siblings_among
+from etcdtui.providers.ssh.stopped.identity import identify, may_stand_alone
 from etcdtui.providers.ssh.stopped.other_hosts import OtherHosts
 from etcdtui.tasks import parallel
 
@@ -31,9 +33,15 @@ class Finder:
         """The hosts whose found member has not been compared with a member list."""
         self._without_model: set[HostId] = set()
         """The hosts whose command was proposed before any other member's was known."""
+        self._identified: set[tuple[object, ...]] = set()
+        """The `_etcd_key` of each etcd whose IDs were read."""
+        self._considered: set[tuple[object, ...]] = set()
+        """The same for each standalone etcd that was considered as the whole cluster."""
 
     def forget_failures(self) -> None:
         self._searched = {}
+        self._identified = set()
+        self._considered = set()
         self.others.forget_failures()
 
     def has_work(self, polled: Polled) -> bool:
@@ -50,7 +58,7 @@ class Finder:
 
     def examine(self, host: EtcdHost, wanted: Wanted = ANY_CLUSTER) -> None:
         before = host.etcd
-        others = [other for other in self._inventory.confirmed() if other is not host]
+        others = self._other_hosts(host)
         self._searched[host.id] = wanted
         self._without_model.discard(host.id)
 
@@ -69,8 +77,37 @@ class Finder:
             if not siblings_among(others):
                 self._without_model.add(host.id)
 
+    def _other_hosts(self, host: EtcdHost) -> list[EtcdHost]:
+        return [other for other in self._inventory.confirmed() if other is not host]
+
+    def _identify(self, host: EtcdHost, polled: Polled) -> None:
+        self._identified.add(_etcd_key(host, polled))
+        with suppress(ProviderError, OutcomeUnknown):
+            identify(host, self._other_hosts(host), polled)
+        if host.is_vacant:
+            # An earlier search has not seen the host as it is now.
+            self._searched.pop(host.id, None)
+
+    def _consider(self, host: EtcdHost, polled: Polled) -> None:
+        self._considered.add(_etcd_key(host, polled))
+        if may_stand_alone(host, self._other_hosts(host)):
+            host.confirm()
+
     def _next_jobs(self, polled: Polled) -> list[Job]:
-        hosts = [host for host in self._inventory.confirmed() if host.probed and not host.probe_failed]
+        all_hosts = self._inventory.confirmed()
+        hosts = [host for host in all_hosts if host.probed and not host.probe_failed]
+        in_doubt = [host for host in hosts if is_in_doubt(host, all_hosts, polled)]
+        if unidentified := [host for host in in_doubt if _etcd_key(host, polled) not in self._identified]:
+            return [partial(self._identify, host, polled) for host in unidentified]
+
+        if jobs := self._search_jobs(hosts, polled):
+            return jobs
+
+        standalone = [host for host in in_doubt if host.is_unconfirmed]
+        new = [host for host in standalone if _etcd_key(host, polled) not in self._considered]
+        return [partial(self._consider, host, polled) for host in new]
+
+    def _search_jobs(self, hosts: list[EtcdHost], polled: Polled) -> list[Job]:
         if polled.members:
             doubtful = [host for host in hosts if self._is_doubtful(host, polled)]
             missing = [member for member in polled.members if member.id not in polled.answering]
@@ -111,7 +148,7 @@ class Finder:
         return self._searches(hosts, Wanted(wanted, cluster_id)) if wanted and cluster_id else []
 
     def _searches(self, hosts: Sequence[EtcdHost], wanted: Wanted) -> list[Job]:
-        vacant = [host for host in hosts if host.is_vacant]
+        vacant = [host for host in hosts if host.is_vacant and not host.unused_copies]
         return [partial(self.examine, host, wanted) for host in vacant if self._is_new(host, wanted)]
 
     def _is_new(self, host: EtcdHost, wanted: Wanted) -> bool:
@@ -144,3 +181,10 @@ class Finder:
             # It may just have been started here.
             if not host.probe(full=True).processes:
                 host.refresh()
+
+
+def _etcd_key(host: EtcdHost, polled: Polled) -> tuple[object, ...]:
+    """Return a value that changes if the host has another etcd, or there is more to compare it with."""
+    etcd = host.etcd
+    missing = frozenset(member.id for member in polled.members) - polled.answering
+    return host.id, etcd.unit, etcd.data_dir, host.probed_pid, polled.cluster_id, missing

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from typing import TYPE_CHECKING
@@ -28,8 +28,10 @@ from etcdtui.providers.ssh.host.detect.manifest import (
     read_candidate,
     read_pod,
 )
+from etcdtui.providers.ssh.host.detect.other_etcd import DEFAULT_CLIENT_URL, is_standalone
 from etcdtui.providers.ssh.host.detect.pod_name import PodName
 from etcdtui.providers.ssh.host.detect.probe import (
+    OtherEtcd,
     ProbedProcess,
     ProbeResult,
     host_path,
@@ -81,7 +83,7 @@ def is_configured(configured: ServiceSettings) -> bool:
 _IN_IMAGE = (HostAction.UPGRADE, HostAction.CONFIGURE)
 _DEFAULTS = {
     "name": "default",
-    "advertise-client-urls": "http://localhost:2379",
+    "advertise-client-urls": DEFAULT_CLIENT_URL,
     "initial-advertise-peer-urls": "http://localhost:2380",
 }
 """etcd's own defaults. Containers that run a single member often rely on them."""
@@ -110,6 +112,8 @@ class Found:
     """Whether its log was found. Otherwise `log_file` is only where the next start will write."""
     is_chosen: bool = False
     """Whether the operator has named the data or the command, so that no record overrules it."""
+    place: str = ""
+    """The directory at the other members' path, or else one that a file names. Empty if all may be copies."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -172,6 +176,8 @@ class DetectedService:
     """If a record is the source of this value: its Unix time, or 0 if it has none."""
     found: Found | None = None
     """Set if a search is the source of this value. It ends when etcd is seen running."""
+    reached_at: tuple[str, ...] | None = None
+    """The client URLs to use instead of the advertised ones. Empty while they may lead to another etcd."""
 
     def refusal(self, action: HostAction) -> tuple[str, str]:
         """Return the reason why an action is unavailable and an alternative. Both are empty if available."""
@@ -218,6 +224,12 @@ class DetectedService:
         return self.contained or self.is_pod
 
     @property
+    def is_plain(self) -> bool:
+        """Whether etcd is a binary on the host, in a unit of its own or started manually."""
+        is_direct = self.manager in (ServiceManager.SYSTEMD, ServiceManager.PROCESS)
+        return is_direct and not self.contained and self.server is None
+
+    @property
     def member_name(self) -> str:
         return self.settings.get("name", "")
 
@@ -249,6 +261,8 @@ class DetectedService:
 
     @property
     def client_urls(self) -> tuple[str, ...]:
+        if self.reached_at is not None:
+            return self.reached_at
         return valid_urls(self.settings.get("advertise-client-urls", ""))
 
     @property
@@ -684,16 +698,34 @@ def member_process(
     return probe.processes[0] if probe.processes else None
 
 
-def _member_likelihood(
-    process: ProbedProcess, known: DetectedService, read: ReadFile
-) -> tuple[bool, bool, bool, bool]:
+def _member_likelihood(process: ProbedProcess, known: DetectedService, read: ReadFile) -> tuple[bool, ...]:
     """Return a sort key for how likely a process is the host's member, strongest evidence first."""
+    settings = read_settings(process.argv, process.env, read, process.cwd)
     return (
         bool(process.argv) and process.argv == known.argv,
         bool(process.data_dir) and process.data_dir == known.settings.get("data-dir"),
+        # The same permission protects the link to a process's binary and its variables.
+        not (process.exe and is_standalone(settings)),
         bool(process.unit) or process.in_pod,
-        USUAL_PORT in served_by(process, read),
+        USUAL_PORT in client_urls(settings),
     )
+
+
+def running_beside(
+    probe: ProbeResult, configured: ServiceSettings, detected: DetectedService, read: ReadFile
+) -> Iterator[OtherEtcd]:
+    """Yield the processes with other data than the running member, so that none is taken for it later."""
+    member = running_process(probe, configured, detected)
+    if member is None or not (detected.is_plain and detected.data_dir) or is_configured(configured):
+        return
+
+    for process in probe.processes:
+        if process is member or process.in_pod or (detected.unit and process.unit == detected.unit):
+            continue
+        data_dir = read_settings(process.argv, process.env, read, process.cwd).get("data-dir", "")
+        unit = process.unit if process.unit in probe.candidates else ""
+        if (data_dir or unit) and data_dir != detected.data_dir:
+            yield OtherEtcd(unit, process.pid, without_force_new(process.argv), data_dir)
 
 
 def served_by(process: ProbedProcess, read: ReadFile) -> str:

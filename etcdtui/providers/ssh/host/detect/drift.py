@@ -13,11 +13,10 @@ from etcdtui.providers.ssh.host.required_tools import missing_tools, tools_by_wo
 from etcdtui.providers.tools import Work
 
 
-def host_facts(host: EtcdHost, *, is_suspect: bool = False) -> HostFacts:
+def host_facts(host: EtcdHost, *, has_etcd: bool, is_suspect: bool = False) -> HostFacts:
     """With `is_suspect`, the mounts of a host without etcd are read. Raises ProviderError then."""
     address = host.connection.hop.host
     needs_password = host.shell.root is Root.PASSWORD
-    has_etcd = not host.available
     lost_file = "" if has_etcd or host.etcd.settings else host.etcd.config_file
     unmounted = host_storage(host).missing() if is_suspect and not has_etcd else ()
     etcd: Presence = PRESENT if has_etcd else ABSENT
@@ -25,9 +24,11 @@ def host_facts(host: EtcdHost, *, is_suspect: bool = False) -> HostFacts:
         etcd = Unknown(f"{unlisted} has failed, so a stopped etcd cannot be found")
     starts_empty = _starts_empty(host)
     report = host.report
+    probe = host.detection.probe
+    others = tuple(other.sentence() for other in probe.others) if probe else ()
     return HostFacts(
         host.name, address, etcd, report.mismatches, starts_empty, needs_password, lost_file, unmounted,
-        report.silence, host.unsearched,
+        report.silence, host.unsearched, others,
     )  # fmt: skip
 
 

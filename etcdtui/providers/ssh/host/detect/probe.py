@@ -140,6 +140,27 @@ class ProbedProcess:
         return self.state[:1] in ("T", "t")
 
 
+@dataclass(frozen=True, slots=True)
+class OtherEtcd:
+    """A unit, a process or a remembered command on a host that is not the host's member."""
+
+    unit: str
+    pid: int | None
+    argv: tuple[str, ...]
+    data_dir: str
+    cluster_id: int = 0
+    """0 if it is unknown."""
+    is_ruled_out: bool = False
+    """False if it has only been seen beside the process that is taken for the member."""
+
+    def sentence(self) -> str:
+        text = (
+            f"another etcd (pid {self.pid}, {self.unit})" if self.unit else f"another etcd (pid {self.pid})"
+        )
+        cluster = f"cluster {self.cluster_id:x}" if self.cluster_id else "another cluster"
+        return f"{text} serves {cluster} from {self.data_dir or 'other data'}"
+
+
 @dataclass(slots=True)
 class ProbeResult:
     processes: list[ProbedProcess] = field(default_factory=list)
@@ -166,7 +187,9 @@ class ProbeResult:
     space: tuple[tuple[int, int], ...] = ()
     """Free and total bytes of the file systems of the data directory and of a separate WAL directory."""
     strangers: list[ProbedProcess] = field(default_factory=list)
-    """Processes named etcd that are not the host's member."""
+    """Processes named etcd that are probably not the host's member."""
+    others: dict[OtherEtcd, ProbedProcess] = field(default_factory=dict)
+    """The processes that are known to have other data. The detection acts as if they did not run."""
     host: str = ""
     machine_id: str = ""
     candidates: dict[str, bool] = field(default_factory=dict)

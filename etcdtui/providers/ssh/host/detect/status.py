@@ -13,7 +13,7 @@ from etcdtui.providers.ssh.host.detect.detection import (
     member_process,
     unit_process,
 )
-from etcdtui.providers.ssh.host.detect.probe import ProbedProcess, ProbeResult
+from etcdtui.providers.ssh.host.detect.probe import OtherEtcd, ProbedProcess, ProbeResult
 
 _STATES = {
     "active": RunState.RUNNING,
@@ -141,10 +141,8 @@ def _status(
     if probe.data == "absent" and detected.data_dir:
         # A member must not restart without its data, because it would no longer be the same member.
         parts.append(Mismatch(f"its data directory {detected.data_dir} is missing"))
-    for other in [stranger for stranger in probe.strangers if stranger.in_pod]:
-        parts.append(
-            f"another etcd (pid {other.pid}) serves another cluster from {other.data_dir or 'other data'}"
-        )
+    pods = [OtherEtcd("", pod.pid, pod.argv, pod.data_dir) for pod in probe.strangers if pod.in_pod]
+    parts += [other.sentence() for other in (*pods, *probe.others)]
     parts += [text for _, text in low_disks(probe.space)]
     if state is RunState.RUNNING and trouble:
         parts.append(f"it is running but not responding: {trouble}")

@@ -193,6 +193,9 @@ class Manager:
         if host.configured.unit or host.configured.command:
             # The profile says how to start etcd, also without data, so a probe would decide nothing.
             return
+        if host.available and not host.unsearched:
+            # The unit has failed before its first data, and a complete search has found no other.
+            return
 
         probe = full_probe(host)
         latest = host.detection.probe or probe

@@ -43,7 +43,8 @@ def find_neighbors(host: EtcdHost, probe: ProbeResult | None = None) -> Iterator
 def _other_members(host: EtcdHost, probe: ProbeResult) -> Iterator[Neighbor]:
     member_process = running_process(probe, host.configured, host.etcd)
     # Any user can run a binary named etcd, and must not be able to block a rotation with it.
-    processes = [*probe.processes, *(p for p in probe.strangers if p.in_pod or p.main == p.pid)]
+    processes = [*probe.processes, *probe.others.values()]
+    processes += (p for p in probe.strangers if p.in_pod or p.main == p.pid)
     processes = [process for process in processes if process is not member_process]
 
     units = {name for name, at_boot in probe.candidates.items() if at_boot or name in probe.active}
