@@ -113,6 +113,9 @@ class EtcdReader(Protocol):
     def v2_values(self, directory: str, timeout: float) -> dict[str, str]:
         """Like `v2_keys`, for one directory and with the values. Needs no quorum."""
 
+    def acknowledged_indexes(self, timeout: float) -> dict[int, int]:
+        """Return the last raft index that each member has acknowledged to this leader, by member ID."""
+
     def http_request(self, path: str, body: bytes | None, timeout: float) -> tuple[int, str]:
         """Send a GET, or a POST with a body, without a token. Return the status and the start of the body."""
 
@@ -223,7 +226,7 @@ READ_CALLS: tuple[str, ...] = (
     "target", "status", "member_list", "alarms", "get", "read_range", "watch", "lease_ttl",
     "hash_kv", "snapshot", "metrics", "v2_keys", "v2_values", "certificate", "on_disconnect", "close",
     "http_request", "auth_is_on", "user_names", "user_roles", "role_names", "role_permissions",
-    "lease", "lease_ids",
+    "lease", "lease_ids", "acknowledged_indexes",
 )  # fmt: skip
 """The attributes that a read-only console can access."""
 WRITE_CALLS = tuple(name for name in dir(EtcdWriter) if name[0] != "_" and name not in READ_CALLS)

@@ -241,6 +241,10 @@ class CtlEndpoint:
         del path, body, timeout
         raise Refused("HTTP requests cannot be sent through etcdctl", self._instead)
 
+    def acknowledged_indexes(self, timeout: float) -> dict[int, int]:
+        del timeout
+        raise Refused("the raft status cannot be read through etcdctl", self._instead)
+
     def certificate(self, timeout: float) -> bytes:
         """Return empty bytes, because etcdctl does not expose the server certificate."""
         del timeout

@@ -146,8 +146,8 @@ RETIRED = LeftoverKind(
     "retired",
     Lifetime.SELECTED,
     origin="a removal of a member",
-    where="`FILE.retired-TIME`",
-    needed="while the host may join again with its old configuration",
+    where="`FILE.retired-TIME`; the previous setup in `~/.local/state/etcdtui/HOST.retired.json`",
+    needed="while the host may join the same cluster again with its old configuration",
     patterns=((Area.CONFIGURATION, rf"(.*\.)?retired-{_STAMP}"),),
 )
 RECORD = LeftoverKind(

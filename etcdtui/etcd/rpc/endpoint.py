@@ -32,6 +32,7 @@ from etcdtui.model.text import sanitize, si_bytes
 lazy from etcdtui.etcd.rpc.metrics import (
     MetricsConnection,
     describe_error,
+    read_acknowledged_indexes,
     read_v2_values,
     request,
     status_without_leader,
@@ -232,6 +233,9 @@ class Endpoint:
 
     def v2_values(self, directory: str, timeout: float) -> dict[str, str]:
         return read_v2_values(self.target, self._grpc.tasks, directory, timeout)
+
+    def acknowledged_indexes(self, timeout: float) -> dict[int, int]:
+        return read_acknowledged_indexes(self.target, self._grpc.tasks, timeout)
 
     def http_request(self, path: str, body: bytes | None, timeout: float) -> tuple[int, str]:
         status, text = request(self.target, self._grpc.tasks, path, body, timeout)

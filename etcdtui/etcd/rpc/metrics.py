@@ -179,6 +179,16 @@ def _is_text(text: str) -> bool:
     return "\ufffd" not in sanitize(text[:-1])
 
 
+def read_acknowledged_indexes(target: Target, tasks: IoTasks, timeout: float) -> dict[int, int]:
+    """Read the raft status, which etcd publishes only over HTTP. See `EtcdReader.acknowledged_indexes`."""
+    with contextlib.closing(MetricsConnection(target, tasks, "/debug/vars")) as connection:
+        try:
+            progress = read_json(connection.read(timeout).metrics)["raft.status"]["progress"]
+            return {int(member, 16): int(values["match"]) for member, values in progress.items()}
+        except (OSError, HTTPException, ValueError, KeyError, TypeError, AttributeError) as error:
+            raise Refused(f"{target.url} did not show its raft status: {describe_error(error)}") from None
+
+
 def read_v2_values(target: Target, tasks: IoTasks, directory: str, timeout: float) -> dict[str, str]:
     """List keys with the v2 API, which uses HTTP and JSON. See `EtcdReader.v2_values`."""
     with contextlib.closing(

@@ -143,6 +143,12 @@ class HostAccess(Protocol):
         Raises UsageError or ProviderError; OptionNeeded if the member's data is not there, or is not named.
         """
 
+    def locate_replaced(self, state: ClusterState, row: EndpointRow) -> bool:
+        """Like `locate`, for a replacement. A host that has only copies, or a mere record, becomes blank."""
+
+    def unused_copies(self, node: str) -> tuple[str, ...]:
+        """Return the data directories that `locate_replaced` has left out. Does not contact the host."""
+
     def has_profile(self) -> bool:
         """Return whether a configuration file has this cluster, so that a command can be saved."""
 

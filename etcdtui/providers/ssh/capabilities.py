@@ -71,6 +71,7 @@ lazy from etcdtui.providers.ssh.host_setup import Setup
 lazy from etcdtui.providers.ssh.leftovers import find_on_hosts, remove_on_host, run_on
 lazy from etcdtui.providers.ssh.peers import require_hosts, shared_api_endpoint
 lazy from etcdtui.providers.ssh.stopped.given import locate
+lazy from etcdtui.providers.ssh.stopped.replacing import locate_replaced
 lazy from etcdtui.providers.ssh.stopped.saving import plan_save_command, proposal_of
 lazy from etcdtui.providers.ssh.this_host import require_root
 lazy from etcdtui.providers.tools import Work
@@ -396,6 +397,12 @@ class SshHostAccess(_Part):
             if etcd.argv and not (etcd.found and etcd.found.is_chosen):
                 return False
         return locate(self.hosts(), state, row, data_dir, command)
+
+    def locate_replaced(self, state: ClusterState, row: EndpointRow) -> bool:
+        return locate_replaced(self.hosts(), state, row)
+
+    def unused_copies(self, node: str) -> tuple[str, ...]:
+        return self._host(node).unused_copies
 
     def has_profile(self) -> bool:
         return self._provider.profile.config_file is not None

@@ -24,12 +24,12 @@ from etcdtui.providers.ssh.host.join.new_host_certs import NewHostCerts, Sibling
 from etcdtui.providers.ssh.host.join.new_host_files import adapt_path, kubespray_host
 from etcdtui.providers.ssh.host.join.provisioning import (
     Provisioning,
-    is_remembered,
     program_of,
     require_files,
     substitutions,
     tls_settings,
 )
+from etcdtui.providers.ssh.host.join.retirement import forget_setup, is_remembered
 from etcdtui.providers.ssh.host.releases.versions import TARBALL_DIR
 from etcdtui.providers.ssh.host.tls.certificates import read_layout
 from etcdtui.providers.ssh.host.tls.neighbors import find_neighbors
@@ -138,6 +138,9 @@ class Setup:
         script = Installer(items, root=host.files.need_root)
 
         def perform() -> str:
+            if self._binaries:
+                # With its binary, an earlier setup would seem complete, and replace the reviewed one.
+                forget_setup(host)
             files = certs.create() if certs else {}
             for path, digest in self._binaries.items():
                 install.upload_binary(host, self._hosts[0], path, digest)

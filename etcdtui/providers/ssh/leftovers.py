@@ -2,6 +2,7 @@
 
 import posixpath
 from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import replace
 from functools import partial
 
 from etcdtui.config.remote import HostTls
@@ -29,6 +30,7 @@ from etcdtui.providers.ssh.host.detect.probe import ProbeResult, host_path, stop
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.host import RECORDS
 from etcdtui.providers.ssh.host.host import RETIRED as RETIREMENT_RECORD
+from etcdtui.providers.ssh.host.join.retirement import forget_setup
 from etcdtui.providers.ssh.host.releases.plain_binary import VERSIONS_DIR
 from etcdtui.providers.ssh.host.releases.versions import TARBALL_DIR
 from etcdtui.providers.ssh.host.service.image import CACHES
@@ -81,9 +83,10 @@ def find_on_hosts(
             searched += [
                 place._replace(area=Area.FORMER_DATA) for place in searched if place.area is Area.DATA
             ]
-        return find_files(
+        found = find_files(
             name, searched, lambda argv: run_on(host, hosts.values(), argv).text, only_archives=only_archives
         )
+        return found if only_archives else _with_previous_setup(host, found)
 
     return merge_surveys(parallel("leftovers", lambda name: or_unread(name, partial(search, name)), names))
 
@@ -152,10 +155,26 @@ def _named_paths(host: EtcdHost, probe: ProbeResult, source: SettingsSource | No
 
 
 def remove_on_host(host: EtcdHost, hosts: Collection[EtcdHost], leftovers: Sequence[Leftover]) -> None:
-    if any(leftover.kind is RETIRED for leftover in leftovers) and (record := host.kept(RETIREMENT_RECORD)):
-        # Without its old service, the host is set up like the others when it joins again.
-        host.keep(RETIREMENT_RECORD, {**record, "runs": ""})
-    remove_files(leftovers, lambda argv: run_on(host, hosts, argv).text)
+    if any(leftover.kind is RETIRED for leftover in leftovers):
+        forget_setup(host)
+    files = [leftover for leftover in leftovers if not _is_retirement_record(host, leftover)]
+    remove_files(files, lambda argv: run_on(host, hosts, argv).text)
+
+
+def _with_previous_setup(host: EtcdHost, found: Survey) -> Survey:
+    """List the record of a removed member as retired, while it can set the host up again."""
+    if not (host.available and host.kept(RETIREMENT_RECORD).get("runs")):
+        return found
+
+    leftovers = (
+        replace(leftover, kind=RETIRED) if _is_retirement_record(host, leftover) else leftover
+        for leftover in found.leftovers
+    )
+    return found._replace(leftovers=tuple(leftovers))
+
+
+def _is_retirement_record(host: EtcdHost, leftover: Leftover) -> bool:
+    return leftover.name == f"{host.record_name}.{RETIREMENT_RECORD}.json"
 
 
 def _former_places(host: EtcdHost) -> list[UsedPath]:

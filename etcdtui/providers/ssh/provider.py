@@ -376,6 +376,17 @@ class SshProvider(Provider, LoggedIn):
         """Cause a poll, which connects to the new process while its start is still being watched."""
         self._on_change()
 
+    def ask_cluster_id(self) -> int:
+        """Return the cluster ID of the first host that responds as a listed member; 0 if none does."""
+        listed = {member.id for member in self._listed_members}
+        for host in self._inventory.confirmed():
+            if host.probed_pid is not None and not host.probe_failed:
+                with suppress(EtcdtuiError), contextlib.closing(self.dial(self._urls(host)[0])) as api:
+                    status = api.status(DEFAULT_TIMEOUT * self._time_factor)
+                    if status.member_id in listed or not listed:
+                        return status.cluster_id
+        return 0
+
     def add_event(self, severity: Severity, text: str) -> None:
         with self._lock:
             self._events.append(Event(time.time(), "provider", severity, sanitize(text, 600)))
@@ -398,9 +409,6 @@ class SshProvider(Provider, LoggedIn):
         self.stopped.begin_listing(has_member_list=bool(members))
 
     def search(self, polled: Polled) -> NodeSearch:
-        for host in self._inventory.by_id.values():
-            host.cluster_id = polled.cluster_id or host.cluster_id
-
         # A `bootstrap` section says how each member runs.
         search = self.stopped.search(polled) if self.profile.bootstrap is None else NodeSearch.DONE
         return NodeSearch.ASKING if search is NodeSearch.RUNNING and self._secrets.open else search

@@ -137,7 +137,13 @@ class RemedyPlanner:
         target = row.name if row is not None and is_plain_word(row.name) else remedy.row or "NODE"
         command = Command.action(error.option.command, target)
         command = command.with_option(error.option.name, error.option.placeholder)
-        return sanitize(error.message, 1000), Instruction("name it, and run", (command,))
+        steps: tuple[Step, ...] = sanitize(error.message, 1000), Instruction("name it, and run", (command,))
+
+        can_replace = row is not None and row.member is not None and self._request.state.leader_id is not None
+        if can_replace and error.option.name == "data_dir":
+            replacement = Command.action("replace-member", target)
+            steps += (Instruction("if only a copy is left, run", (replacement,)),)
+        return steps
 
     def _without_impossible_options(self, finding: Finding) -> Finding:
         """Drop the optional steps that would be refused, or that cannot be planned in time."""

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 import pytest
 
 from tests.labs.hosts.base import can_run, is_isolated
+from tests.labs.hosts.by_hand import ByHand
 from tests.labs.hosts.clusters import MIXED, LabCluster
 from tests.labs.hosts.lab import Lab, ready
 from tests.support.tools import missing
@@ -16,6 +17,7 @@ DISCOVERING = {
     "test_examples",
     "test_first_look",
     "test_large_store",
+    "test_other_etcd",
     "test_outages",
     "test_purge",
     "test_salvage",
@@ -103,3 +105,12 @@ def hosts(lab: Lab, standing: Standing) -> Lab:
     """Return the lab for a test that creates its own cluster."""
     standing.gone()
     return lab
+
+
+@pytest.fixture
+def by_hand(hosts: Lab) -> Iterator[ByHand]:
+    """Yield the walkthrough's cluster, which is not started yet."""
+    cluster = ByHand(hosts)
+    cluster.clear()
+    yield cluster
+    cluster.clear()

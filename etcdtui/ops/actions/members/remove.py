@@ -5,10 +5,10 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from etcdtui.errors import CannotPlan, UsageError
-from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node
+from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, RunState
 from etcdtui.model.notes import Note, routine, task, warning
 from etcdtui.model.state.quorum import transferee
-from etcdtui.model.text import plural, sanitize
+from etcdtui.model.text import name_list, plural, sanitize
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.actions.members import pods
 from etcdtui.ops.actions.members import steps as members_steps
@@ -32,6 +32,7 @@ from etcdtui.providers.capabilities import (
     NewNode,
     has_hosts,
     is_managed,
+    on_hosts,
     provisioning_of,
 )
 from etcdtui.suggestions import Command, Option
@@ -184,7 +185,7 @@ def _plan_replacement(request: Request) -> Plan:
             f"if its data has diverged, use {Option('diverged')}; otherwise stop it first",
         )
     if (
-        node is None
+        (node is None or node.run_state is RunState.FAILED)
         and provider.host_access is not None
         and (blank := provider.host_access.blank_node(member.peer_urls))
     ):
@@ -238,10 +239,12 @@ def _replace_on_blank_host(request: Request, row: EndpointRow, member: Member, n
     state = request.state
     joins = members_steps.join_steps(request.provider, new_node, learner=members_steps.learners(state))
     steps = (*members_steps.remove_steps(state, row, member), *joins)
-    consequences = (
+    consequences = [
         _replacement_sentence(state, row, member),
         f"{sanitize(new_node.name)} has no etcd, and is set up like the other hosts",
-    )
+    ]
+    if copies := on_hosts(request.provider).unused_copies(new_node.name):
+        consequences.append(f"the data in {name_list(copies)} stays as it is, and is not used")
     return _replacement_plan(request, row, steps, consequences)
 
 
@@ -336,6 +339,14 @@ def _replace_with_volume(request: Request, row: EndpointRow, new_node: NewNode) 
     return _replacement_plan(request, row, replacement_steps(request, row, new_node, remaining), consequences)
 
 
+def _locate_replaced(request: Request) -> bool:
+    """See `Action.locate`."""
+    hosts, row = request.provider.host_access, request.row
+    if hosts is None or row is None or row.node is None or row.node.remembered_at is None:
+        return False
+    return hosts.locate_replaced(request.state, row)
+
+
 class ReplaceOptions(Options):
     diverged = option(
         "Its data has diverged",
@@ -353,6 +364,7 @@ REPLACE_MEMBER = Action(
     examples=("replace-member n3 prod",),
     scope=Scope.NODE,
     plan=plan_replace_member,
+    locate=_locate_replaced,
     fields=ReplaceOptions.fields,
     group="members",
     is_for_down_node=True,

@@ -28,6 +28,7 @@ from etcdtui.ops.shared.nodes.data_checks import (
     quorum_to_elect,
     unmounted,
 )
+from etcdtui.ops.shared.nodes.own_etcd import require_own_etcd
 from etcdtui.ops.shared.nodes.remaining_steps import check_election, voter_data
 from etcdtui.ops.shared.nodes.steps import (
     start_all_step,
@@ -61,6 +62,8 @@ def plan_start_all(request: Request) -> Plan:
         down = [node for node in wanted if may_be_looping(state, node)]
     if not down:
         require_able_to_start(request.provider, state, wanted)
+        for row in state.rows:
+            require_own_etcd(request.provider, state, row)
         raise AlreadyDone(f"{sanitize(state.name)}: all nodes are already running")
     if planner_for(request.provider).starts_together:
         return _start_together(request, down)

@@ -37,6 +37,7 @@ from etcdtui.ops.engine.safety.transition import is_down
 from etcdtui.ops.shared.checks.quorum import lost_rows
 from etcdtui.ops.shared.nodes import pods
 from etcdtui.ops.shared.nodes.data_checks import awaits_kubelet, check_start, check_votes
+from etcdtui.ops.shared.nodes.own_etcd import require_own_etcd
 from etcdtui.ops.shared.nodes.read_ahead import reads_for_restart, reads_for_start
 from etcdtui.ops.shared.nodes.steps import (
     REPLACE,
@@ -164,6 +165,7 @@ def plan_start_node(request: Request) -> Plan:
     is_half_started = is_looping or awaits_kubelet(provider, node) or node.has_outlived_server
     if node.run_state.has_process and not is_half_started:
         require_able_to_start(provider, state, [node])
+        require_own_etcd(provider, state, row)
         raise AlreadyDone(f"{sanitize(node.name)} is already running{node_detail(node)}")
     if _keeps_failing(planner_for(provider), node):
         text = f"{sanitize(node.name)} fails whenever Kubernetes starts it{node_detail(node)}"

@@ -29,6 +29,7 @@ from etcdtui.ops.arguments.members import (
     DiscardData,
     HaltNode,
     NodeDecommissioned,
+    PrepareNode,
     RemoveMember,
     ReplaceVolume,
     SetSize,
@@ -139,6 +140,7 @@ def _discarded(facts: Facts) -> Iterator[Discarded]:
     if not facts.may_read_data:
         return
 
+    yield from _of_unused_copies(facts)
     yield from _of_former_members(facts)
     yield from _of_new_cluster(facts)
     # Between its stops and its starts, a rebuild only checks the cluster ID, to keep the outage short.
@@ -214,6 +216,28 @@ def _of_members(facts: Facts) -> Iterator[Discarded]:
         tolerance = TRANSFER_LAG if row.reading.answered else 0
         if last.raft_index > leader.raft_index + tolerance:
             yield _of_member_ahead(facts, row, last, leader)
+
+
+def _of_unused_copies(facts: Facts) -> Iterator[Discarded]:
+    """A replaced member's other directories stay as they are, but one may have served as its own cluster."""
+    hosts = facts.provider.host_access
+    if hosts is None or not any(step.is_a(RemoveMember) for step in facts.steps):
+        return
+
+    reader = facts.reader(CopyReader)
+    for node in (step.node for step in facts.steps if step.is_a(PrepareNode)):
+        for path in hosts.unused_copies(node):
+            copy = reader.archive(Leftover(ARCHIVE, node, path, data_dir=path))
+            if isinstance(copy.copy, Damaged):
+                continue
+
+            leader = _leader_data(reader)
+            if isinstance(copy.copy, DataCopy) and leader and has_same_log(copy.copy.data, leader):
+                continue
+
+            writes = reader.compare_with_cluster(copy).copy
+            way_out = describe_fetching(node, path, is_remote=facts.provider.observer.is_remote)
+            yield Discarded(node, writes, f"in {path} that the cluster lacks", way_out)
 
 
 def _of_member_ahead(facts: Facts, row: EndpointRow, last: LastSeen, leader: EndpointStatus) -> Discarded:

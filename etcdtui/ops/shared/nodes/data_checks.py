@@ -24,6 +24,7 @@ from etcdtui.ops.engine.plan import Check, checks
 from etcdtui.ops.engine.records.last_seen import LastSeen, last_seen
 from etcdtui.ops.shared.copies.comparison import Effort
 from etcdtui.ops.shared.copies.reading import CopyReader
+from etcdtui.ops.shared.nodes.old_copies import refuse_old_copy
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import has_hosts
 from etcdtui.providers.offline.conflicts import conflict_with_serving
@@ -172,6 +173,7 @@ def _check_data(provider: Provider, state: ClusterState, name: str) -> StartChec
     # After a loss of data, `OnlyCopy` decides: the serving cluster is then the wrong one.
     if state.data_loss is None and (conflict := conflict_with_serving(provider, name, held, state)):
         return StartCheck(name, held, conflict, _way_to_rejoin(provider, state, name))
+    refuse_old_copy(provider, state, name, held)
     where = "" if held.members == 1 else attempt(lambda: _force_new_source(provider, name))
     warnings: tuple[Note, ...] = ()
     if isinstance(where, Unknown):

@@ -54,8 +54,8 @@ from etcdtui.providers.ssh.capabilities import SshHostAccess, SshProvisioning
 from etcdtui.providers.ssh.connection.hop import parse_host
 from etcdtui.providers.ssh.host.detect.detection import ServiceSettings, is_configured
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-from etcdtui.providers.ssh.host.join.provisioning import is_remembered
 from etcdtui.providers.ssh.host.join.requirements import port_faults
+from etcdtui.providers.ssh.host.join.retirement import is_remembered
 from etcdtui.providers.ssh.host.releases import versions as releases
 from etcdtui.providers.ssh.host.required_tools import missing_tools
 from etcdtui.providers.ssh.host.settings.addresses import member_name

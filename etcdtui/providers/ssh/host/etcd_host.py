@@ -2,6 +2,7 @@
 
 import math
 import time
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from functools import cached_property
 from urllib.parse import urlsplit
@@ -86,8 +87,8 @@ class EtcdHost(Host):
         self.records = HostRecords(self, lambda: self.files)
         self.unused_copies: tuple[str, ...] = ()
         """The directories with the member's data that its replacement leaves as they are."""
-        self.cluster_id = 0
-        """The ID of the profile's cluster; 0 until a member has responded."""
+        self.ask_cluster_id: Callable[[], int] = lambda: 0
+        """Returns the ID of the profile's cluster, or 0 if no member responds. The inventory sets it."""
         self._trouble = ("", 0.0)
         self._failure = ("", "")
         self._report = NodeReport(Node(name))

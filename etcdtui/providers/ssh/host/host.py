@@ -4,7 +4,7 @@ import json
 import math
 import threading
 import time
-from collections.abc import Callable, Container, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from concurrent.futures import Future
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -625,8 +625,7 @@ class _Detector:
             # Only a requested probe takes a second session. A poll must not cause a further login.
             self._saved_command = self._host.connection.tasks.submit("saved command", self._host.kept)
         probe = self._probe_fully(timeout)
-        self._others += tuple(detect.running_beside(probe, self.configured, self.etcd, self._read))
-        set_aside(probe, self._others)
+        self._set_aside(probe, detect.running_beside(probe, self.configured, self.etcd, self._read))
         self._host.hints.subjects = subjects = self._subjects(self.etcd)
         if (first := self._first_survey) and not probe.data and first.subjects.includes(subjects):
             hinted = first.result_for(subjects)
@@ -640,6 +639,10 @@ class _Detector:
         is_available = self._is_available(probe) and self._host.unread_settings(new) is None
         new = replace(new, available=is_available, hidden_settings=self._hidden_settings(new, probe))
         return replace(new, etcd=_with_client_urls(new))
+
+    def _set_aside(self, probe: ProbeResult, others: Iterable[OtherEtcd]) -> None:
+        self._others += tuple(others)
+        set_aside(probe, self._others)
 
     def _hidden_settings(self, new: Detection, probe: ProbeResult) -> Unknown | None:
         if self.shell.has_passwordless_root() or self.etcd.contained:
@@ -779,6 +782,7 @@ class _Detector:
             timeout = max(timeout, ENGINE_TIMEOUT)
         self._host.usual_files.forget()
         probe = self._run_probe(self.etcd, timeout, full=True)
+        self._set_aside(probe, detect.started_meanwhile(probe, self.configured, self.etcd, self._read))
         if self._known.available and self._known.probed and asked and (probe.processes or probe.strangers):
             # Someone has set up this spare host, and perhaps not with the unused unit that it had.
             self.etcd, asked = DetectedService(), self.configured.unit
@@ -933,7 +937,8 @@ class _Detector:
             return {}
 
         values = self._host.last_process.values(probe.machine_id)
-        if not values or self._host.kept(RETIRED):
+        retired = self._host.kept(RETIRED) if values else {}
+        if not values or (retired and retired.get("retired_at", math.inf) > values.get("seen_at", 0)):
             return {}
         return values if attempt(partial(self._host.exists, str(values.get("binary")))) is not False else {}
 
@@ -963,7 +968,7 @@ class _Detector:
 def _with_client_urls(known: Detection) -> DetectedService:
     """Apply etcd's default client URL. A loopback URL is used only once it cannot be a package's etcd."""
     etcd = known.etcd
-    urls = None
+    urls: tuple[str, ...] | None = None
     if etcd.is_plain and known.hidden_settings is None:
         if etcd.settings.get("advertise-client-urls"):
             urls = () if is_local_only(etcd.settings) and not known.is_confirmed else None

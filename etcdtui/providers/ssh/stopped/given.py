@@ -50,6 +50,7 @@ def locate(
             return True
 
     # Since the last search, the operator may have mounted a disk or changed a file's owner.
+    host.unused_copies = ()
     service, host.unsearched = Examination(host, others, wanted).run()
     if service is not None:
         host.refresh(service)

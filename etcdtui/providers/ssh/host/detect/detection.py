@@ -28,7 +28,7 @@ from etcdtui.providers.ssh.host.detect.manifest import (
     read_candidate,
     read_pod,
 )
-from etcdtui.providers.ssh.host.detect.other_etcd import DEFAULT_CLIENT_URL, is_standalone
+from etcdtui.providers.ssh.host.detect.other_etcd import DEFAULT_CLIENT_URL, is_local_only, is_standalone
 from etcdtui.providers.ssh.host.detect.pod_name import PodName
 from etcdtui.providers.ssh.host.detect.probe import (
     OtherEtcd,
@@ -716,16 +716,34 @@ def running_beside(
 ) -> Iterator[OtherEtcd]:
     """Yield the processes with other data than the running member, so that none is taken for it later."""
     member = running_process(probe, configured, detected)
-    if member is None or not (detected.is_plain and detected.data_dir) or is_configured(configured):
+    if member is not None:
+        others = _with_other_data(probe, configured, detected, read)
+        yield from (other for other, _ in others if other.pid != member.pid)
+
+
+def started_meanwhile(
+    probe: ProbeResult, configured: ServiceSettings, known: DetectedService, read: ReadFile
+) -> Iterator[OtherEtcd]:
+    """Yield the processes that cannot be a known member's successor, as a package's etcd after a reboot."""
+    if known.peer_urls:
+        others = _with_other_data(probe, configured, known, read)
+        yield from (other for other, settings in others if other.unit and is_local_only(settings))
+
+
+def _with_other_data(
+    probe: ProbeResult, configured: ServiceSettings, member: DetectedService, read: ReadFile
+) -> Iterator[tuple[OtherEtcd, Mapping[str, str]]]:
+    if not (member.is_plain and member.data_dir) or is_configured(configured):
         return
 
     for process in probe.processes:
-        if process is member or process.in_pod or (detected.unit and process.unit == detected.unit):
+        if process.in_pod or (member.unit and process.unit == member.unit):
             continue
-        data_dir = read_settings(process.argv, process.env, read, process.cwd).get("data-dir", "")
+        settings = read_settings(process.argv, process.env, read, process.cwd)
+        data_dir = settings.get("data-dir", "")
         unit = process.unit if process.unit in probe.candidates else ""
-        if (data_dir or unit) and data_dir != detected.data_dir:
-            yield OtherEtcd(unit, process.pid, without_force_new(process.argv), data_dir)
+        if (data_dir or unit) and data_dir != member.data_dir:
+            yield OtherEtcd(unit, process.pid, without_force_new(process.argv), data_dir), settings
 
 
 def served_by(process: ProbedProcess, read: ReadFile) -> str:

@@ -47,7 +47,7 @@ elif [ -n "$pidfile" ] && ! is_absent "$pidfile"; then echo 'pidfile hidden'; fi
 if [ -n "$data" ]; then
     if [ -d "$data" ]; then echo 'data present'
         [ "$full" = 0 ] || stat -c 'owner %u' -- "$data" 2>/dev/null
-    elif [ -x "$(dirname "$data")" ] && is_absent "$data/"; then echo 'data absent'
+    elif is_absent "$data/"; then echo 'data absent'
     else echo 'data hidden'; fi
     for place in "$data" "$wal"; do
         [ -n "$place" ] || continue

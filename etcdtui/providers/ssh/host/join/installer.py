@@ -8,7 +8,7 @@ import shlex
 from collections.abc import Collection, Iterable, Mapping
 
 from etcdtui.providers.script import Script, script, script_file
-from etcdtui.providers.ssh.connection.commands.shell import HostCommand, Shell
+from etcdtui.providers.ssh.connection.commands.shell import SAFELY, HostCommand, Shell
 from etcdtui.providers.ssh.host import files
 from etcdtui.providers.ssh.host.files import NOTE
 from etcdtui.providers.ssh.host.writer import WRITER
@@ -29,11 +29,18 @@ directory() {
 }
 """,
     "data_directory": script_file(__name__, "installer_data_directory.sh"),
-    "binary": r"""
+    # In /tmp, another account may have made the directory, or a link in its place.
+    "binary": SAFELY
+    + r"""
 binary() (
-    upload=$1 part=${2:?}.part
+    upload=$1 part=${2:?}.part folder=${2%/*}
+    trap 'rm -f -- "$upload"' EXIT
+    (umask 022; mkdir -p -- "$folder")
+    if [ "$(readlink -f -- "$folder")" != "$folder" ] || ! ours "$folder"; then
+        echo "$folder is a link, or other accounts can write to it: install $2 yourself" >&2; exit 1
+    fi
     trap 'rm -f -- "$upload" "$part"' EXIT
-    mkdir -p -- "${2%/*}"; cp -- "$upload" "$part"; chmod 755 "$part"
+    rm -f -- "$part"; cp -- "$upload" "$part"; chmod 755 "$part"
     sync "$part" 2>/dev/null || sync
     mv -nT -- "$part" "$2"
     echo "installed $2"
@@ -60,7 +67,7 @@ def _installing(functions: Iterable[str], items: Iterable[Item]) -> Script:
     return Script(
         "set -e", NOTE, *(_FUNCTIONS[name] for name in functions),
         *(f"\n{shlex.join(item)}" for item in items),
-        needs="base64 cat chmod chown cp head id ls mv readlink rm stat wc",
+        needs="base64 cat chmod chown cp head id ls mv readlink rm sed stat wc",
         optional="addgroup adduser chcon cmp getent groupadd ln restorecon systemctl useradd",
     )  # fmt: skip
 

@@ -21,7 +21,8 @@ from etcdtui.providers.ssh.host.releases.versions import TARBALL_DIR
 COPY_TIMEOUT = 600.0
 MAX_BINARY_BYTES = 500_000_000
 _ACCOUNT = r"[a-z_][\w.-]*"
-_BINARY = re.compile(r"(/usr(/local)?/s?bin|/opt(/\w[\w.-]*)*)/etcd")
+_BINARY = re.compile(r"(?!/(etc|boot|dev|proc|sys|run|var/spool)/)(/\w[\w.-]*)+/etcd")
+"""The system runs or interprets any file in some of the excluded directories."""
 _ORIGIN = Script(
     PROGRAM,
     PACKAGE_OF,

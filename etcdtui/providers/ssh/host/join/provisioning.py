@@ -5,7 +5,6 @@ from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import replace
 from functools import partial
-from typing import Any
 from urllib.parse import urlsplit
 
 from etcdtui.debug_log import suppress
@@ -16,12 +15,12 @@ from etcdtui.model.settings.effective import split_urls
 from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.model.state.advertised import is_loopback, parse_ip
 from etcdtui.model.state.membership import initial_cluster_flag
-from etcdtui.model.text import plural
+from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.commands.shell import SAFELY, shown
-from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
+from etcdtui.providers.ssh.host.detect.detection import DetectedService
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.files import stamp
 from etcdtui.providers.ssh.host.host import RETIRED
@@ -35,6 +34,12 @@ from etcdtui.providers.ssh.host.join.new_host_files import (
 )
 from etcdtui.providers.ssh.host.join.new_host_install import PACKAGE_HINT, exists, permissions_like
 from etcdtui.providers.ssh.host.join.requirements import check_host
+from etcdtui.providers.ssh.host.join.retirement import (
+    forget_setup,
+    is_remembered,
+    recommission,
+    record_retirement,
+)
 from etcdtui.providers.ssh.host.service.manager import (
     Manager,
 )
@@ -180,6 +185,9 @@ class Provisioning:
             # `Setup` copies a missing binary, or refuses.
             is_missing = program.startswith("/") and not exists(host, program)
             data_dir = settings["data-dir"]
+            if exists(host, f"{data_dir}/member/wal"):
+                problem = f"{host.name}: {sanitize(data_dir)} holds the data of another etcd"
+                raise NodeError(problem, "move it away first; the membership has not been changed")
             wal_dir = settings.get("wal-dir", "")
             account = owner(host.files, pattern) if wal_dir else ""
             check_host(host, sibling, "" if is_missing else program, data_dir, listening, wal_dir, account)
@@ -215,6 +223,7 @@ class Provisioning:
         """
         if not host.available or recommission(host):
             return _prepare_former_member(host, node, initial_cluster)
+        forget_setup(host)
         sibling = self.sibling(host)
         pattern, changes, name = self.like_sibling(host, sibling, node, initial_cluster)
         host.forget(_service_like(sibling, pattern, host))
@@ -436,13 +445,6 @@ def _require_program(host: EtcdHost, program: str, account: str) -> None:
         raise NodeError(text, "make root the owner of the file and its parent directories")
 
 
-_RESTORE_FILES_SCRIPT = Script(
-    """end=$1; shift
-for f; do [ -e "$f" ] || [ ! -e "$f.$end" ] || mv -nT -- "$f.$end" "$f" || exit 1; done""",
-    needs="mv",
-)
-
-
 def plan_decommission(host: EtcdHost) -> Operation:
     """Archive a stopped node's data and rename the files that start its etcd."""
     detected = host.etcd
@@ -475,11 +477,11 @@ def _decommission(host: EtcdHost) -> StepResult | str:
     archive = host.data_dir.locate().move_to_archive(ending).archive
     manager = manager_type(before.manager)(host)
     files = manager.own_files(before, probe)
-    # Any other etcd unit on the host belongs to another cluster. Record it, so that it is not later mistaken
-    # for this cluster's member.
-    beside = {name for name, at_boot in probe.candidates.items() if at_boot or name in probe.active}
-    memo = _retirement_record(host, before, files, f"retired-{ending}")
-    host.keep(RETIRED, {**memo, "beside": sorted(beside - {before.unit})})
+    in_use = {name for name, at_boot in probe.candidates.items() if at_boot or name in probe.active}
+    other_units = (in_use | host.other_units) - {before.unit}
+    record_retirement(
+        host, before, files, ending, tls_settings=tls_settings(before.settings), other_units=other_units
+    )
     # Without its settings, no later session would find the record. The other hosts keep theirs.
     with suppress(ProviderError):
         host.records.save("")
@@ -488,41 +490,3 @@ def _decommission(host: EtcdHost) -> StepResult | str:
     host.refresh()
     data = f"its data is in {archive}" if archive else "it held no data"
     return StepResult(f"{host.name}: decommissioned; {data}", archive=archive)
-
-
-def _retirement_record(
-    host: EtcdHost, before: SettingsSource, files: list[str], ending: str
-) -> dict[str, Any]:
-    detected = host.etcd
-    # With an incomplete command, the host is later set up like its siblings.
-    runs = "" if detected.left_out else str(before.manager)
-    env = dict(detected.env) if before.manager is ServiceManager.PROCESS else {}
-    return {
-        "runs": runs, "unit": before.unit, "enabled": before.enabled,
-        "manifest": before.manifest, "files": files, "ending": ending,
-        "argv": list(detected.argv), "env": env, "log": detected.log_file, "uid": detected.uid,
-        "data_dir": detected.data_dir, "wal_dir": detected.wal_dir, "owner": owner(host.files, before),
-        "settings": {"name": host.member_name, **({} if before.manifest else tls_settings(before.settings))},
-    }  # fmt: skip
-
-
-def is_remembered(host: EtcdHost) -> bool:
-    """Return whether the host has a record of how etcd ran before it was decommissioned."""
-    return bool(host.kept(RETIRED).get("runs"))
-
-
-def recommission(host: EtcdHost) -> bool:
-    """Restore a decommissioned host's previous setup and return whether it worked. Raises NodeError."""
-    memo = host.kept(RETIRED)
-    try:
-        manager = ServiceManager(memo.get("runs", ""))
-        files, ending = [str(path) for path in memo["files"]], str(memo["ending"])
-        detected = DetectedService(
-            manager=manager, unit=memo["unit"], manifest=memo["manifest"], uid=int(memo["uid"])
-        )
-    except ValueError, KeyError, TypeError:
-        return False
-    host.forget(detected)
-    host.files.run(script(_RESTORE_FILES_SCRIPT, ending, *files))
-    manager_type(manager)(host).reinstate(memo, detected)
-    return not host.available

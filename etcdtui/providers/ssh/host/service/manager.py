@@ -158,7 +158,7 @@ class Manager:
     def plan_start(self, perform: Callable[..., str], pid: int | None) -> Operation:
         """`perform` may be given the reviewed summary."""
         control = self.command(HostAction.START, pid)
-        if self.host.available:
+        if self.host.available and not self.host.detection.is_confirmed:
             # Preparing the host may give it another unit than the one that its package has installed.
             return self.host.shell.operation("start etcd with the prepared settings", perform)
         return self.operation(control, partial(perform, control.summary))

@@ -195,7 +195,9 @@ def unknown_command(host: Host) -> NodeError:
     if not host.etcd.data_dir:
         option = Option("data_dir", placeholder="DIR", command="start")
         return OptionNeeded(
-            f"{host.name}: {reason}", f"start {host.name} alone, and name its directory with {option}"
+            f"{host.name}: {reason}",
+            f"start {host.name} alone, and name its directory with {option}; "
+            "if only a copy is left and the others have a leader, replace the member",
         ).with_option(option)
     option = Option("command", placeholder="LINE", command="start")
     problem = f"{host.name}: no command can be proposed: {reason}"
