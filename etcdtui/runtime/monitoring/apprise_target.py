@@ -2,10 +2,10 @@
 
 import hashlib
 import logging
-from importlib import import_module
-from types import ModuleType
 from typing import Any
 from urllib.parse import parse_qs
+
+lazy import apprise
 
 from etcdtui import paths
 from etcdtui.model.redaction import without_parts_of
@@ -32,22 +32,21 @@ class AppriseTarget:
 
     def send(self, payload: Payload) -> TargetAnswer:
         try:
-            apprise = import_module("apprise")
+            notifier_class = apprise.Apprise
         except ImportError:
             return TargetAnswer(
                 is_ok=False, text=f"the package apprise is missing: run {paths.install_command('apprise')}"
             )
 
         try:
-            answer = self._send(apprise, payload)
+            answer = self._send(notifier_class(), payload)
         except Exception as error:  # noqa: BLE001  # a fault in one of its plugins
             answer = TargetAnswer(is_ok=False, text=f"Apprise failed with {type(error).__name__}")
         return answer._replace(text=f"{self._service}: {answer.text}")
 
-    def _send(self, apprise: ModuleType, payload: Payload) -> TargetAnswer:
+    def _send(self, notifier: Any, payload: Payload) -> TargetAnswer:
         # Earlier releases have derived the key from the disarmed names, and their incidents may be open.
         key = f"etcdtui-{_digest(disarmed(payload['cluster']), disarmed(payload['finding']))}"
-        notifier = apprise.Apprise()
         if not notifier.add(self._url):
             return TargetAnswer(is_ok=False, text="Apprise does not accept the URL; check its format")
         for plugin in notifier:
@@ -71,6 +70,12 @@ class AppriseTarget:
                 setattr(plugin, attribute, f"{prefix}-{key}" if prefix else key)
 
     def _open(self, notifier: Any, payload: Payload) -> TargetAnswer:
+        for plugin in filter(_is_opsgenie, notifier):
+            if len(plugin.targets) > opsgenie.MAX_RESPONDERS:
+                text = f"an alert can have only {opsgenie.MAX_RESPONDERS} responders; use several URLs"
+                return TargetAnswer(is_ok=False, text=text)
+            opsgenie.prepare_creation(plugin)
+
         answer = self._notify(notifier, payload, "failure")
         for plugin in filter(_is_opsgenie, notifier):
             if answer.is_ok:

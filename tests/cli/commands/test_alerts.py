@@ -66,10 +66,11 @@ def test_each_failure_is_printed_without_its_secret(cli):
     assert "s3cret" not in done.stdout + done.stderr
 
 
-def test_missing_apprise_is_reported_with_the_configuration(cli, monkeypatch):
-    monkeypatch.setitem(sys.modules, "apprise", None)
+def test_missing_apprise_is_reported_with_the_configuration(cli, tmp_path):
+    # Another test may have resolved the lazy import in this process.
+    (tmp_path / "sitecustomize.py").write_text("import sys\nsys.modules['apprise'] = None\n")
     configure(cli, on_finding={"apprise": "nosuch://x"})
-    done = cli.here("alerts", "test", "prod")
+    done = cli.process("alerts", "test", "prod", PYTHONPATH=str(tmp_path))
     assert "install apprise" in done.stderr and "apprise is missing" in done.stdout
 
 

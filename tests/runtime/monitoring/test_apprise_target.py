@@ -44,6 +44,8 @@ class AlertApi:
         self.open = {}
         """The ID of each open alert, by alias."""
         self.pages = 0
+        self.paged = []
+        """The name of each responder of a new alert."""
         self.results = {}
         self.failure = ""
         self.shows_results = True
@@ -54,15 +56,17 @@ class AlertApi:
         path = [unquote(part) for part in url.path.partition("/v2/alerts")[2].split("/")[1:]]
         failure = self.failure
         if self.status == 202 and not failure:
-            failure = self._close(path, dict(parse_qsl(url.query))) if path else self._create(body["alias"])
+            failure = self._close(path, dict(parse_qsl(url.query))) if path else self._create(body)
 
         request_id = f"request-{len(self.results)}"
         self.results[request_id] = [None, {"success": not failure, "status": failure or "Done"}]
         return self.status, {"requestId": request_id}
 
-    def _create(self, alias):
+    def _create(self, body):
+        alias = body["alias"]
         if alias not in self.open:
             self.pages += 1
+            self.paged += [item.get("name") or item["username"] for item in body.get("responders", ())]
             self.open[alias] = f"alert-{self.pages}"
         return ""
 
@@ -101,7 +105,7 @@ def calls(monkeypatch):
         def do_POST(self):
             body = self.rfile.read(int(self.headers["Content-Length"])).decode()
             received.append(f"{self.path} {body}")
-            if self.headers["Authorization"] == "GenieKey key":
+            if self.headers.get("Authorization", "").startswith("GenieKey key"):
                 self.reply(*received.alert_api.post(self.path, json.loads(body)))
             else:
                 self.reply(200, {"requestId": "request"})
@@ -184,6 +188,52 @@ def test_opsgenie_alert_is_closed_so_that_the_next_outage_pages(alert_api, url):
     assert alert_api.pages == 3
 
 
+@pytest.mark.parametrize("service", opsgenie.SERVICES)
+@pytest.mark.parametrize(
+    "addresses",
+    [
+        ["key/%23dba/%23platform/@ann"],
+        ["key/%23dba/%23platform/@ann?batch=no"],
+        ["key/%23dba", "key/%23platform/@ann"],
+    ],
+)
+def test_every_responder_is_paged_in_every_outage(alert_api, service, addresses):
+    urls = [f"{service}://{address}" for address in addresses]
+    for _ in range(2):
+        alert_api.paged.clear()
+        for url in urls:
+            send(target_for(url), "quorum", is_active=True)
+        assert sorted(alert_api.paged) == ["ann", "dba", "platform"]
+
+        for url in urls:
+            assert not send(target_for(url), "quorum", is_active=False).unresolved
+        assert not alert_api.open
+
+
+def test_keys_of_two_teams_get_an_alert_each(alert_api):
+    send(target_for("opsgenie://key-of-dba, opsgenie://key-of-platform"), "quorum", is_active=True)
+    assert alert_api.pages == 2
+    assert not any("key-of" in alias for alias in alert_api.open)
+
+
+def test_same_responders_are_paged_once_however_the_url_is_written(alert_api):
+    send(target_for("opsgenie://key/%23dba/%23platform"), "quorum", is_active=True)
+    edited = target_for("opsgenie://key/%23platform/%23dba?priority=1")
+    send(edited, "quorum", is_active=True)
+    assert alert_api.pages == 1
+
+    send(edited, "quorum", is_active=False)
+    assert not alert_api.open
+
+
+@pytest.mark.parametrize(("count", "paged"), [(50, 50), (51, 0)])
+def test_responders_above_the_limit_are_not_dropped_silently(alert_api, count, paged):
+    target = target_for("opsgenie://key/" + "/".join(f"%23team{number}" for number in range(count)))
+    answer = target.send(payload_of("prod", "quorum", "n1 is down", is_active=True, wall_time=0))
+    assert (answer.is_ok, len(alert_api.paged)) == (bool(paged), paged)
+    assert answer.is_ok or "only 50 responders" in answer.text
+
+
 def test_opsgenie_request_that_fails_after_it_was_accepted_is_reported(alert_api):
     target = target_for("opsgenie://key")
     assert send(target, "quorum", is_active=False).unresolved == "no alert was closed: Alert does not exist"
@@ -211,9 +261,21 @@ def test_opsgenie_close_that_is_rejected_is_a_failed_delivery(alert_api):
 @pytest.mark.parametrize(
     ("cluster", "digest"), [("prod", "db50e43336c764658be24d96"), ("admin@prod", "6f07ee488559444cffeae5d9")]
 )
-def test_alert_that_0_4_0_has_opened_is_closed(alert_api, cluster, digest):
+@pytest.mark.parametrize("shows_results", [True, False])
+def test_alert_that_an_earlier_release_has_opened_is_closed(alert_api, cluster, digest, shows_results):
+    alert_api.shows_results = shows_results
     alert_api.open[f"etcdtui-{digest}"] = "old"
-    send(target_for("opsgenie://key"), "quorum", is_active=False, cluster=cluster)
+    answer = send(target_for("opsgenie://key/%23dba"), "quorum", is_active=False, cluster=cluster)
+    assert not alert_api.open and not answer.unresolved
+
+
+def test_alert_that_an_earlier_release_has_left_open_holds_back_no_page(alert_api):
+    alert_api.open["etcdtui-db50e43336c764658be24d96"] = "old"
+    target = target_for("opsgenie://key/%23dba")
+    send(target, "quorum", is_active=True)
+    assert alert_api.paged == ["dba"]
+
+    send(target, "quorum", is_active=False)
     assert not alert_api.open
 
 
