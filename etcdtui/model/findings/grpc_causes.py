@@ -1,6 +1,6 @@
 """The causes of each gRPC code. etcd's metrics have the code of a failed call, but not its message.
 
-Sources: ``api/v3rpc/rpctypes/error.go`` and ``server/etcdserver/api/v3rpc/util.go`` of etcd 3.5.36, 3.6.17
+Sources: ``api/v3rpc/rpctypes/error.go`` and ``server/etcdserver/api/v3rpc`` of etcd 3.5.36, 3.6.17
 and 3.7.4. Each error of ``error.go`` has a row in `REASONS` or `NEVER_COUNTED`.
 """
 
@@ -149,6 +149,10 @@ REASONS = (
            "correct the request in the application", _KEYS,
            also=("key is not provided", "key not found", "value is provided", "lease is provided",
                  "invalid sort option")),
+    Reason("RangeStream does not support", ("Unimplemented",),
+           "The client asks RangeStream for a custom sort order, or for a filter on the create or mod "
+           "revision. Only Range supports those.",
+           "make the client use Range for these reads, or sort and filter the keys itself", ["RangeStream"]),
     Reason("permission denied", ("PermissionDenied",),
            "The client's user does not exist, or its roles lack the permission for these keys. "
            "Without a password, the user is the common name of the client's certificate.",

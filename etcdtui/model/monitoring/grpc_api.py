@@ -24,6 +24,8 @@ CODES = {
     "OK": CallOutcome.SUCCESS,
     "InvalidArgument": CallOutcome.MISTAKE,
     "PermissionDenied": CallOutcome.MISTAKE,
+    # etcd does not count a call of a method that its version lacks, so a client may probe for one.
+    "Unimplemented": CallOutcome.MISTAKE,
     "Unauthenticated": CallOutcome.EXPIRED,
     "NotFound": CallOutcome.EXPIRED,
     "OutOfRange": CallOutcome.REFUSAL,
@@ -38,7 +40,6 @@ CODES = {
     "Internal": CallOutcome.FAILURE,
     "AlreadyExists": CallOutcome.REFUSAL,
     "Aborted": CallOutcome.REFUSAL,
-    "Unimplemented": CallOutcome.REFUSAL,
 }
 
 

@@ -49,6 +49,17 @@ def test_standby_that_gives_up_on_a_lock_is_quiet(code):
     assert not problems(*(replace(period(n, "Lock", **{code: 4 * n}), deleted=4 * n) for n in (2, 60)))
 
 
+def test_unsupported_range_stream_is_explained_among_many_successes():
+    traffic = (period(n, "RangeStream", Unimplemented=2 * n, OK=100 * n) for n in (2, 60))
+    (finding,) = problems(*traffic)
+    assert finding.code is Code.REQUESTS_REFUSED
+    assert "sort order" in finding.cause and "use Range" in finding.manual[0]
+
+
+def test_single_unsupported_range_stream_is_quiet():
+    assert not problems(*(period(n, "RangeStream", Unimplemented=1, OK=n) for n in (2, 60)))
+
+
 def test_refused_lock_blames_no_user_without_authentication():
     (finding,) = problems(period(2, "Lock", Unknown=8), period(60, "Lock", Unknown=240))
     assert "lease" in finding.cause and "user" not in finding.cause and finding.certainty == "likely"

@@ -3,13 +3,17 @@
 import base64
 import json
 import re
+import subprocess
 
 import pytest
 
+from etcdtui.model.findings.grpc_causes import possible_reasons
 from etcdtui.model.monitoring.grpc_api import CODES, METHODS
 from tests.runtime.diagnosis.gateway import KEY, LOCK, VERSIONS, Client
 from tests.support.etcd import running
 from tests.support.timeouts import scaled_timeout
+from tests.support.tools import etcd, release
+from tests.support.waiting import wait_until
 
 PUT = {"request_put": KEY}
 
@@ -87,6 +91,34 @@ def test_each_error_is_a_possible_reason_of_its_code(version, tmp_path):
         check("invalid auth management", "auth/user/delete", {"name": "root"}, client.log_in("root"))
         client.call("auth/role/add", {"name": "another"}, client.log_in("root"))
         check("header is old" if version == "3.5.1" else "auth store is old", "kv/range", KEY, token)
+
+
+def stream_error(url, *options):
+    """Only etcdctl 3.7 has --stream."""
+    command = [etcd("3.7", "etcdctl"), f"--endpoints={url}", "get", "--stream", "--prefix", "a", *options]
+    done = subprocess.run(command, capture_output=True, text=True, timeout=scaled_timeout(20), check=False)
+    return done.stderr if done.returncode else ""
+
+
+@pytest.mark.slow
+def test_range_stream_with_an_order_or_a_filter_is_unimplemented(tmp_path):
+    with running(tmp_path, 1, release("3.7")) as cluster:
+        url = cluster.urls[0]
+        client = Client(url, release("3.7"))
+        (reason,) = possible_reasons("RangeStream", "Unimplemented", client.facts)
+
+        assert not stream_error(url)
+        for option in ("--order=DESCEND", "--min-mod-rev=1", "--max-create-rev=9"):
+            assert reason.error in stream_error(url, option)
+        wait_until(lambda: client.failures()["RangeStream", "Unimplemented"] == 3, "the calls are counted")
+
+
+@pytest.mark.slow
+def test_probe_for_a_method_that_the_version_lacks_is_not_counted(tmp_path):
+    with running(tmp_path, 1, release("3.6")) as cluster:
+        assert "Unimplemented" in stream_error(cluster.urls[0])
+        failures = Client(cluster.urls[0], release("3.6")).failures()
+    assert not any(count for (_, code), count in failures.items() if code == "Unimplemented")
 
 
 @pytest.mark.slow
