@@ -72,10 +72,13 @@ UNIT_RESULTS = {
         "resources", _BEFORE_ETCD, "{repair}, or correct {directive} in {file}",
         "EnvironmentFile", logged="Failed to (load|run|spawn)"),
     "ignored notification": UnitResult(
-        "timeout", "etcd reports that it is ready, but systemd accepts that only from the main process.",
+        "timeout", "etcd reports that it is ready, but systemd accepts that only from the main process. "
+        "If the wrapper clears NOTIFY_SOCKET, as sudo does, set Type=simple instead.",
         "set NotifyAccess=all under [Service] in {file}", "NotifyAccess Type TimeoutStartSec",
-        Mark.KILLS | Mark.AFTER_READY | Mark.FORESEEN, "reception only permitted",
-        (AT_START, "Type=notify.*", "RunsEtcd=no"), _IN_START),
+        Mark.KILLS | Mark.AFTER_READY | Mark.FORESEEN,
+        # Since version 256, systemd logs an ignored notification only at the debug level.
+        given=(AT_START, "Type=notify.*", "NotifyAccess=(main|exec)", "RunsEtcd=no", "MainIsWrapper=yes"),
+        pending=_IN_START),
     "no PID file": UnitResult(
         "timeout", "systemd waits for a PID file that the start command does not write.",
         "correct or remove PIDFile in {file}", "PIDFile Type", Mark.KILLS | Mark.YIELDS,
@@ -176,5 +179,6 @@ are derived:
 - ``Phase``: the step of the start that has timed out;
 - ``Failed``: the directive whose command has failed, or ``setup`` for an exit status of systemd;
 - ``RunsEtcd``: whether ``ExecStart`` is etcd itself;
+- ``MainIsWrapper``: whether the unit's main process is not etcd. A wrapper that uses ``exec`` becomes etcd;
 - ``EndsAtOnce``: whether the run has ended within seconds, although nobody has stopped it.
 """

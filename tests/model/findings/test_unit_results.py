@@ -1,6 +1,6 @@
 """Each result of a systemd unit has a row, and only a unit that is at fault is blamed.
 
-The properties and the lines are those of systemd 252.
+The properties and the lines are those of systemd 252. A journal without `IGNORED` stands for 256.
 """
 
 import gzip
@@ -17,6 +17,7 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import manual_of
 from etcdtui.model.observed.evidence import Start
 from etcdtui.model.observed.unit_results import UNIT_RESULTS
+from etcdtui.providers.ssh.host.detect import unit_failure
 from etcdtui.providers.ssh.host.detect.unit_failure import parse_failure, read_failure
 from etcdtui.providers.ssh.host.service.journal import unit_runs
 from tests.model.build import up
@@ -69,7 +70,7 @@ def failure_of(properties, log="", written=""):
     shown = {
         "LoadState": "loaded", "ActiveState": "failed", "SubState": "failed", "Type": "notify",
         "ExecStart": command("/usr/bin/etcd"), "TimeoutStartUSec": "50s", "RemainAfterExit": "no",
-        "FragmentPath": FILE, "DropInPaths": DROP_IN,
+        "FragmentPath": FILE, "DropInPaths": DROP_IN, "NotifyAccess": "main",
     } | properties  # fmt: skip
     directives = f"{FILE}:Type=notify\n" + "".join(f"{DROP_IN}:{line}\n" for line in written.split())
     return parse_failure(UNIT, "\n".join(map("=".join, shown.items())), log, directives)
@@ -136,7 +137,7 @@ SAMPLES = {
     "exit without a PID file": (
         exited("protocol", "", Type="forking", PIDFile="/run/a"), "PIDFile=/run/a", "correct PIDFile"),
     "wrong type": (exited("timeout", TIMED_OUT, Type="forking"), "Type=forking", f"notify in {DROP_IN}"),
-    "start not noticed": (exited("timeout", TIMED_OUT, **SHELL), "", "set Type=simple"),
+    "start not noticed": (exited("timeout", TIMED_OUT, NotifyAccess="all", **SHELL), "", "set Type=simple"),
     "condition command hangs": (
         exited("timeout", "condition operation timed out. Terminating.", ExecCondition=command("/bin/x")),
         "ExecCondition=/bin/x", "correct ExecCondition"),
@@ -203,6 +204,36 @@ def test_loop_is_reported_while_etcd_serves_between_the_kills():
 
     assert (finding.code, finding.certainty) == (Code.UNIT_STOPS_ETCD, "confirmed")
     assert finding.message.startswith(f'systemd has stopped n3 2 times in a row: "{TIMED_OUT}"')
+
+
+@pytest.mark.parametrize("access", ["main", "exec"])
+def test_ignored_notification_is_found_without_its_log_line(access):
+    first = down(failure_of(*exited("timeout", TIMED_OUT, NotifyAccess=access, **SHELL)))
+    assert "set NotifyAccess=all" in manual_of(first.offering())
+
+
+@pytest.mark.parametrize(
+    ("main_process", "access", "kind"),
+    [
+        ("sh\n", "main", "ignored notification"),
+        ("etcd\n", "main", None),
+        ("", "main", None),
+        ("sh\n", "all", None),
+    ],
+    ids=["etcd is a child", "the wrapper used exec", "the process is gone", "all may notify"],
+)
+def test_ignored_notification_is_foreseen_from_the_main_process(monkeypatch, main_process, access, kind):
+    shown = ACTIVATING | SHELL | {"NRestarts": "0", "Type": "notify", "TimeoutStartUSec": "50s"}
+    shown |= {"MainPID": "8", "NotifyAccess": access}
+
+    def run(argv, _timeout):
+        if argv[0] == "systemctl":
+            return "\n".join(map("=".join, shown.items()))
+        return main_process if argv[-1] == "/proc/8/comm" else journal([])
+
+    monkeypatch.setattr(unit_failure, "_RETRIES", 0)
+    failure = read_failure(UNIT, run)
+    assert (failure and failure.kind) == kind
 
 
 def test_first_kill_is_foreseen_only_if_it_is_certain():

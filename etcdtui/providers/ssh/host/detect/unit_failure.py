@@ -32,7 +32,7 @@ def _property_of(directive: str) -> str:
 
 
 PROPERTIES = (
-    "LoadState", "UnitFileState", "ActiveState", "SubState", "Result", "NRestarts",
+    "LoadState", "UnitFileState", "ActiveState", "SubState", "Result", "NRestarts", "MainPID",
     "ExecMainCode", "ExecMainStatus", "RemainAfterExit", "FragmentPath", "DropInPaths", "NeedDaemonReload",
     "ConditionResult", "ConditionTimestampMonotonic", "AssertResult", "AssertTimestampMonotonic",
     *(_property_of(name) for name in _DIRECTIVES if name.isalpha()),
@@ -76,6 +76,8 @@ def read_failure(unit: str, run: Callable[[Sequence[str], float], str]) -> UnitF
             break
         time.sleep(_RETRY_INTERVAL)
         output = run(show, TIMEOUT)
+    if name := _read_main_process(_parse_properties(output), run):
+        output += f"\nMainProcess={name}"
 
     journal = ""
     # A large journal must not use up the time of the other probes.
@@ -89,11 +91,20 @@ def read_failure(unit: str, run: Callable[[Sequence[str], float], str]) -> UnitF
     return parse_failure(unit, output, journal, run(("grep", "-HsE", pattern, "--", *files), TIMEOUT))
 
 
+def _read_main_process(properties: Properties, run: Callable[[Sequence[str], float], str]) -> str:
+    """Return the name of the main process while systemd waits for its notification. Empty if unknown."""
+    pid = _value(properties, "MainPID")
+    if not _match(("SubState=start", "Type=notify.*", r"MainPID=[1-9]\d*"), properties):
+        return ""
+    # Unlike cat, this prints no error if the process has exited.
+    return run(("grep", "-s", "", f"/proc/{pid}/comm"), TIMEOUT).partition("\n")[0]
+
+
 def parse_failure(unit: str, output: str, journal: str = "", directives: str = "") -> UnitFailure | None:
     """Return None unless a row of `UNIT_RESULTS` with a remedy fits.
 
     Args:
-        output: of ``systemctl show`` with `PROPERTIES`.
+        output: of ``systemctl show`` with `PROPERTIES`, and ``MainProcess`` if its name is known.
         journal: the output of `unit_runs_command`.
         directives: lines of the unit's files, as ``FILE:NAME=VALUE``.
     """
@@ -209,9 +220,16 @@ def _derived(properties: Properties, run: UnitRun, *, is_live: bool, is_current:
     if is_live:
         # A start clears the statuses of the commands, and the journal does not name the one that has failed.
         failed = "" if properties.keys() & {"ExecCondition", "ExecStartPre"} else "ExecStartPost"
+    runs_etcd = is_server(_programs(properties.get("ExecStart", ())))
+    if main_process := _value(properties, "MainProcess"):
+        is_main_wrapper = not is_server(main_process)
+    else:
+        # A run that has timed out although etcd was ready shows that its wrapper did not use exec.
+        is_main_wrapper = not runs_etcd and not is_current
     return {
         "Phase": [_value(properties, "SubState") if is_current else phase],
-        "RunsEtcd": ["yes" if is_server(_programs(properties.get("ExecStart", ()))) else "no"],
+        "RunsEtcd": ["yes" if runs_etcd else "no"],
+        "MainIsWrapper": ["yes" if is_main_wrapper else "no"],
         "EndsAtOnce": ["yes" if ends_at_once else "no"],
         "Failed": [failed],
         "FailedStatus": [status],
