@@ -1,5 +1,6 @@
 """Reads the policies of Argo CD's Applications and ApplicationSets."""
 
+import json
 import shlex
 from fnmatch import fnmatchcase
 
@@ -15,50 +16,83 @@ from etcdtui.providers.parts.orchestration import Manager
 _GROUP = "argoproj.io"
 _API = f"/apis/{_GROUP}/v1alpha1"
 _NAMESPACES = ("argocd", "argo-cd", "openshift-gitops")
-_FLAGS = {"selfHeal": "--self-heal", "prune": "--auto-prune", "allowEmpty": "--allow-empty"}
 _AUTOMATED = ("spec", "syncPolicy", "automated")
 _SKIP = ("metadata", "annotations", f"{ARGO}/skip-reconcile")
 
 
-def describe_application(owner: StatefulSetOwner) -> Manager:
-    resume = f"{_set_policy(owner, 'automated')}, with --self-heal and --auto-prune if it had them"
-    return Manager(owner.name, pause=(_set_policy(owner, "none"),), resume=(resume,))
+def describe_application(owner: StatefulSetOwner) -> Policy:
+    pause = _command(owner, "set", "--sync-policy", "none")
+    # The pause deletes the policy, so only an earlier review can have the command.
+    resume = (
+        f"restore the spec.syncPolicy.automated that {owner.name} had before the pause "
+        "(a review before the pause shows the command)"
+    )
+    return _application_policy(owner, Manager(owner.name, pause=(pause,), resume=(resume,)))
+
+
+def _application_policy(owner: StatefulSetOwner, manager: Manager) -> Policy:
+    """A manual sync looks up the latest commit. An automated one may use a cached revision."""
+    sync = (_command(owner, "sync"),)
+    return Policy(manager, is_active=True, sync=sync, sync_and_resume=(*sync, *manager.resume))
 
 
 def read_application(api: Api, owner: StatefulSetOwner, field: OwnedField) -> Policy:
     """Return the policy of an Application. Raises ProviderError."""
     app = _find_application(api, owner, field.metadata["namespace"])
-    manager = describe_application(owner)._replace(source=_source(app["spec"]))
-    resets_field = _sync_resets(app, field)
     switch = _switch(app)
+    policy = _of_skipped(owner) if switch.path == _SKIP else _of_reconciled(owner, app)
 
-    if switch.path == _SKIP:
-        manager = manager._replace(
-            policy="it is paused", pause=(), resume=("remove its annotation skip-reconcile",)
-        )
-        return Policy(manager, is_active=False, resets_field=resets_field, switch=switch)
+    source = _sources(app)[0]
+    has_inline_values = bool(source.get("chart"))
+    location = without_secrets(" ".join(filter(None, (source.get("repoURL"), source.get("path")))))
+    return policy._replace(
+        manager=policy.manager._replace(source="its Helm values" if has_inline_values else location),
+        resets_field=_sync_resets(app, field),
+        switch=switch,
+        has_inline_values=has_inline_values,
+    )
 
+
+def _of_skipped(owner: StatefulSetOwner) -> Policy:
+    """Argo CD neither refreshes nor syncs an Application while it has the annotation."""
+    resume = f"remove the annotation skip-reconcile from {owner.name}"
+    manager = Manager(owner.name, policy="it is paused", resume=(resume,))
+    steps = (resume, _command(owner, "sync"))
+    return Policy(manager, is_active=False, sync=steps, sync_and_resume=steps)
+
+
+def _of_reconciled(owner: StatefulSetOwner, app: Json) -> Policy:
+    manager = describe_application(owner).manager
+    automated = value_at(app, *_AUTOMATED)
     is_active = True
     if _is_automated(app):
-        automated = value_at(app, *_AUTOMATED)
-        flags = [flag for key, flag in _FLAGS.items() if automated.get(key)]
         # Without selfHeal, Argo CD skips a sync only for the revision that it has synced last.
         reason = "selfHeal is on" if automated.get("selfHeal") else "it syncs after any commit"
-        manager = manager._replace(policy=reason, resume=(_set_policy(owner, "automated", *flags),))
+        manager = manager._replace(policy=reason, resume=(_patch_policy(owner, automated),))
     elif app.get("operation"):
         manager = manager._replace(policy="a sync is running", pause=("wait until its sync has finished",))
     else:
         manager = manager._replace(policy="automated sync is off", pause=())
         is_active = False
-    return Policy(manager, is_active, resets_field, switch)
+    if value_at(automated, "enabled") is False:
+        manager = manager._replace(resume=(_patch_policy(owner, {**automated, "enabled": True}),))
+
+    is_from_git = not all(source.get("chart") for source in _sources(app))
+    fetch = (_command(owner, "get", "--refresh"),) if is_from_git else ()
+    policy = _application_policy(owner, manager)
+    manager = manager._replace(resume=(*fetch, *manager.resume))
+    return policy._replace(manager=manager, is_active=is_active, fetch=fetch)
 
 
-def describe_set(owner: StatefulSetOwner) -> Manager:
-    return Manager(
+def describe_set(owner: StatefulSetOwner) -> Policy:
+    """No command makes an ApplicationSet update its Applications and waits for that."""
+    wait = f"wait until {owner.name} has passed any new values on to its Application"
+    manager = Manager(
         owner.name,
         pause=(f"add /spec/syncPolicy to ignoreApplicationDifferences of {owner.name}",),
-        resume=(f"restore ignoreApplicationDifferences of {owner.name}",),
+        resume=(wait, f"restore ignoreApplicationDifferences of {owner.name}"),
     )
+    return Policy(manager, is_active=True, sync=(wait,))
 
 
 def read_set(api: Api, owner: StatefulSetOwner, field: OwnedField) -> Policy:
@@ -74,12 +108,21 @@ def read_set(api: Api, owner: StatefulSetOwner, field: OwnedField) -> Policy:
     is_ignored = any(_ignores(rule, field) for rule in spec.get("ignoreApplicationDifferences") or ())
 
     resets_field = updates and may_automate and not is_preserved and not is_ignored
-    return Policy(describe_set(owner), is_active=True, resets_field=resets_field)
+    path = ("spec", "ignoreApplicationDifferences")
+    switch = OwnedField(resource, _GROUP, "ApplicationSet", path, is_usually_declared=False)
+    policy = describe_set(owner)._replace(resets_field=resets_field, switch=switch)
+    return policy if updates else policy._replace(sync=(), switch=None)
 
 
-def _set_policy(owner: StatefulSetOwner, *policy: str) -> str:
+def _command(owner: StatefulSetOwner, verb: str, *options: str) -> str:
     name = "/".join(filter(None, (owner.namespace, owner.object_name)))
-    return f"`{shlex.join(('argocd', 'app', 'set', name, '--sync-policy', *policy))}`"
+    return f"`{shlex.join(('argocd', 'app', verb, name, *options))}`"
+
+
+def _patch_policy(owner: StatefulSetOwner, automated: Json) -> str:
+    """``argocd app set --sync-policy automated`` would drop each option that is not given as a flag."""
+    patch = json.dumps({"spec": {"syncPolicy": {"automated": automated}}}, separators=(",", ":"))
+    return _command(owner, "patch", "--type", "merge", "--patch", patch)
 
 
 def _find_application(api: Api, owner: StatefulSetOwner, destination: str) -> Json:
@@ -102,11 +145,9 @@ def _find_application(api: Api, owner: StatefulSetOwner, destination: str) -> Js
     return apps[0]
 
 
-def _source(spec: Json) -> str:
-    source = spec.get("source") or (spec.get("sources") or [{}])[0]
-    if source.get("chart"):
-        return "its Helm values"
-    return without_secrets(" ".join(filter(None, (source.get("repoURL"), source.get("path")))))
+def _sources(app: Json) -> list[Json]:
+    """Argo CD ignores ``source`` if there are ``sources``."""
+    return list(app["spec"].get("sources") or [app["spec"].get("source") or {}])
 
 
 def _is_automated(app: Json) -> bool:

@@ -16,32 +16,38 @@ _SOURCE_KINDS = {"GitRepository": "git", "OCIRepository": "oci", "Bucket": "buck
 """The names of the sources in `flux reconcile source`."""
 
 
-def describe(owner: StatefulSetOwner) -> Manager:
-    return Manager(owner.name, pause=(_command(owner, "suspend"),), resume=(_command(owner, "resume"),))
+def describe(owner: StatefulSetOwner) -> Policy:
+    manager = Manager(owner.name, pause=(_command(owner, "suspend"),), resume=(_command(owner, "resume"),))
+    fetch = f"fetch the source of {owner.name} with `flux reconcile source`"
+    sync = (fetch, _command(owner, "reconcile"))
+    return Policy(manager, is_active=True, sync=sync, sync_and_resume=(fetch, *manager.resume))
 
 
 def read(api: Api, owner: StatefulSetOwner, field: OwnedField) -> Policy:
     """Return the policy of a Kustomization or HelmRelease. Raises ProviderError."""
     resource = _find(api, owner)
+    spec = resource["spec"]
     if owner.tool is Tool.KUSTOMIZATION:
-        policy = _of_kustomization(owner, resource["spec"], field)
+        policy = _of_kustomization(owner, spec, field)
     else:
-        policy = _of_release(owner, resource, field)
+        policy = _of_release(owner, resource, field)._replace(has_inline_values=True)
 
-    if policy.is_active:
-        switch = OwnedField(
-            resource,
-            _GROUPS[owner.tool],
-            owner.kind,
-            ("spec", "suspend"),
-            paused_value=True,
-            is_usually_declared=False,
-        )
-        policy = policy._replace(switch=switch)
-    if resource["spec"].get("suspend"):
-        manager = policy.manager._replace(policy="it is suspended", pause=())
-        return policy._replace(manager=manager, is_active=False)
-    return policy
+    fetch = _fetch_steps(owner, spec)
+    manager = policy.manager._replace(resume=(*fetch, *policy.manager.resume))
+    switch = OwnedField(
+        resource,
+        _GROUPS[owner.tool],
+        owner.kind,
+        ("spec", "suspend"),
+        paused_value=True,
+        is_usually_declared=False,
+    )
+    policy = policy._replace(switch=switch, needs_pause=policy.is_active is True, fetch=fetch)
+    if spec.get("suspend"):
+        manager = manager._replace(policy="it is suspended", pause=())
+        # `flux reconcile` refuses a suspended object.
+        return policy._replace(manager=manager, is_active=False, sync=manager.resume)
+    return policy._replace(manager=manager, sync=(*fetch, _command(owner, "reconcile")))
 
 
 def _command(owner: StatefulSetOwner, verb: str) -> str:
@@ -62,8 +68,7 @@ def _find(api: Api, owner: StatefulSetOwner) -> Json:
 def _of_kustomization(owner: StatefulSetOwner, spec: Json, field: OwnedField) -> Policy:
     reference = spec.get("sourceRef") or {}
     source = " ".join(filter(None, (reference.get("kind"), reference.get("name"), spec.get("path"))))
-    manager = describe(owner)
-    manager = manager._replace(source=source, resume=(*_fetch_steps(owner, reference), *manager.resume))
+    manager = describe(owner).manager._replace(source=source)
     if reason := _opt_out(owner, field):
         return Policy(manager._replace(policy=reason), is_active=False, resets_field=False)
 
@@ -74,8 +79,10 @@ def _of_kustomization(owner: StatefulSetOwner, spec: Json, field: OwnedField) ->
     return Policy(manager, is_active=True, resets_field=is_from_kubectl or _is_declared(field))
 
 
-def _fetch_steps(owner: StatefulSetOwner, reference: Json) -> tuple[str, ...]:
+def _fetch_steps(owner: StatefulSetOwner, spec: Json) -> tuple[str, ...]:
     """`flux resume` applies the revision that was fetched last, which may lack the latest commit."""
+    of_chart = spec.get("chartRef") or value_at(spec, "chart", "spec", "sourceRef")
+    reference = spec.get("sourceRef") or of_chart or {}
     kind = _SOURCE_KINDS.get(reference.get("kind", ""))
     if kind is None:
         return ()
@@ -85,7 +92,7 @@ def _fetch_steps(owner: StatefulSetOwner, reference: Json) -> tuple[str, ...]:
 
 
 def _of_release(owner: StatefulSetOwner, release: Json, field: OwnedField) -> Policy:
-    manager = describe(owner)._replace(source="its spec.values")
+    manager = describe(owner).manager._replace(source="its spec.values")
     if reason := _upgrade_reason(release):
         return Policy(manager._replace(policy=reason), is_active=True, resets_field=_is_declared(field))
 

@@ -1,6 +1,7 @@
 """Decides whether Argo CD, Flux or an operator reverts changes, and how to pause it.
 
-An owner counts as paused only if none of its own owners would resume it.
+An owner counts as paused only if none of its own owners would resume it. A commit reaches an owner
+through its parents, so they are resumed or synced from the top down.
 """
 
 import re
@@ -21,7 +22,7 @@ _NAME = re.compile(r"[a-z0-9][a-z0-9.-]*")
 
 
 class _Reader(NamedTuple):
-    describe: Callable[[StatefulSetOwner], Manager]
+    describe: Callable[[StatefulSetOwner], Policy]
     read: Callable[[Api, StatefulSetOwner, OwnedField], Policy]
 
 
@@ -37,7 +38,7 @@ _READERS = {
 def describe(owner: StatefulSetOwner) -> Manager:
     """Return the facts that need no request."""
     if owner.tool in _READERS:
-        return _READERS[owner.tool].describe(owner)
+        return _READERS[owner.tool].describe(owner).manager
     return Manager(owner.name, owner.way, is_manual=owner.is_helm)
 
 
@@ -46,7 +47,8 @@ def read_manager(api: Api, owner: StatefulSetOwner, statefulset: Json) -> Manage
     if owner.tool not in _READERS:
         return describe(owner)
 
-    policy = _read_with_parents(api, owner, replicas_of(statefulset, "StatefulSet"), ())
+    policy = _read(api, owner, replicas_of(statefulset, "StatefulSet"))
+    policy = _with_parents(api, owner, policy, ())
     if isinstance(policy.is_active, Unknown):
         return policy.manager._replace(reverts=policy.is_active)
     if not policy.is_active:
@@ -56,10 +58,7 @@ def read_manager(api: Api, owner: StatefulSetOwner, statefulset: Json) -> Manage
     return policy.manager._replace(reverts=Drift.SETTINGS)
 
 
-def _read_with_parents(
-    api: Api, owner: StatefulSetOwner, field: OwnedField, children: tuple[str, ...]
-) -> Policy:
-    policy = _read(api, owner, field)
+def _with_parents(api: Api, owner: StatefulSetOwner, policy: Policy, children: tuple[str, ...]) -> Policy:
     switch = policy.switch
     if switch is None or len(children) == MAX_PARENTS:
         return policy
@@ -68,7 +67,8 @@ def _read_with_parents(
     for parent in owners_of(switch.metadata, owner.kubectl):
         # Argo CD is a field manager of every Application, and an owner may manage itself.
         if parent.tool in _READERS and parent.object_name != UNNAMED and parent.name not in visited:
-            policy = _under_parent(policy, _read_with_parents(api, parent, switch, visited))
+            parent_policy = _as_parent(_read(api, parent, switch), policy)
+            policy = _under_parent(policy, _with_parents(api, parent, parent_policy, visited))
     return policy
 
 
@@ -85,18 +85,32 @@ def _read(api: Api, owner: StatefulSetOwner, field: OwnedField) -> Policy:
         reason = error.message
     except LookupError, TypeError, AttributeError:
         reason = "it has an unknown format"
-    return Policy(describe(owner), Unknown(reason))
+    return _READERS[owner.tool].describe(owner)._replace(is_active=Unknown(reason))
+
+
+def _as_parent(parent: Policy, child: Policy) -> Policy:
+    """A parent's last steps apply the commit to its child. It needs a pause only if it would end one."""
+    needs_pause = child.needs_pause and parent.resets_field
+    steps = (parent.sync_and_resume or parent.manager.resume) if needs_pause else parent.sync
+    return parent._replace(manager=parent.manager._replace(resume=steps), needs_pause=needs_pause)
 
 
 def _under_parent(child: Policy, parent: Policy) -> Policy:
-    """A parent that resets the child's switch is paused first, and resumed last."""
-    if not parent.resets_field:
-        return child
+    """A parent goes first: its pause protects the child's, and its sync gives the child the new values."""
+    # A parent that resumes the child must not find it with an old revision of its own source. Once both are
+    # paused, the child may no longer show that its parent does so.
+    may_resume_child = parent.needs_pause or parent.is_active is False
+    fetch = child.fetch if may_resume_child else ()
+    steps = (*fetch, *parent.manager.resume, *child.manager.resume)
+    # Several owners can have the same source.
+    manager = child.manager._replace(resume=tuple(dict.fromkeys(steps)))
+    if child.has_inline_values:
+        source = parent.manager.source or f"the source of {parent.manager.name}"
+        manager = manager._replace(source=f"{manager.source} in {source}")
+    if not parent.needs_pause:
+        return child._replace(manager=manager)
 
-    manager = child.manager._replace(
-        pause=(*parent.manager.pause, *child.manager.pause),
-        resume=(*child.manager.resume, *parent.manager.resume),
-    )
+    manager = manager._replace(pause=(*parent.manager.pause, *manager.pause))
     if child.is_active is True or parent.is_active is False:
         return child._replace(manager=manager)
 

@@ -18,7 +18,11 @@ _DRUID_PAUSE = f"{_DRUID}/suspend-etcd-spec-reconcile"
 _PAUSE_FIELDS = ("paused", "suspend")
 
 
-def describe(owner: StatefulSetOwner) -> Manager:
+def describe(owner: StatefulSetOwner) -> Policy:
+    return Policy(_manager_of(owner), is_active=True)
+
+
+def _manager_of(owner: StatefulSetOwner) -> Manager:
     kubectl = owner.kubectl.line(namespace=owner.namespace)
     resource = f"{owner.kind.lower()} {owner.object_name}"
     manager = Manager(
@@ -46,7 +50,7 @@ def patch_command(owner: StatefulSetOwner, **spec: object) -> str:
 
 def read(api: Api, owner: StatefulSetOwner, field: OwnedField) -> Policy:
     """An operator is active unless it is seen to be paused. Raises ProviderError."""
-    policy = Policy(describe(owner), is_active=True, resets_field=field.is_usually_declared)
+    policy = describe(owner)._replace(resets_field=field.is_usually_declared)
     if owner.is_etcd_operator:
         return _of_deployment(api, owner, policy)
 

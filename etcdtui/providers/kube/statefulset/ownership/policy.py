@@ -43,6 +43,16 @@ class Policy(NamedTuple):
     """Whether it resets the field in question while it is active."""
     switch: OwnedField | None = None
     """The field that pauses it, which its own owners may reset."""
+    needs_pause: bool = True
+    """False if it reverts nothing even when it is resumed."""
+    has_inline_values: bool = False
+    """Whether a change belongs into its own object, and so into the source of its parent."""
+    fetch: tuple[str, ...] = ()
+    """The steps that make it see the latest commit, and apply nothing."""
+    sync: tuple[str, ...] = ()
+    """The steps that make it apply the latest commit and wait for that, if the plan needs no pause of it."""
+    sync_and_resume: tuple[str, ...] = ()
+    """Like `sync`, after a pause. Empty if the steps of `Manager.resume` do that."""
 
 
 def replicas_of(resource: Json, kind: str) -> OwnedField:

@@ -1,6 +1,7 @@
 """The policies of owners, on stored objects. It proves nothing about their controllers."""
 
 import json
+import shlex
 from dataclasses import replace
 from unittest.mock import Mock
 
@@ -88,16 +89,47 @@ def test_application_is_found_without_permission_to_list():
     assert isinstance(manager_of(ARGO, *[denied] * 5).reverts, Unknown)
 
 
-def test_parent_application_is_paused_first_and_resumed_last():
+def restores(app, automated):
+    patch = json.dumps({"spec": {"syncPolicy": {"automated": automated}}}, separators=(",", ":"))
+    return f"`argocd app patch {app} --type merge --patch {shlex.quote(patch)}`"
+
+
+@pytest.mark.parametrize(
+    "automated",
+    [{}, {"selfHeal": True, "rollbackAware": True}, {"rollbackAware": False, "enabled": True, "later": [1]}],
+)
+def test_sync_policy_is_restored_whole(automated):
+    manager = manager_of(ARGO, listed({"syncPolicy": {"automated": automated}}))
+    assert manager.resume == ("`argocd app get db --refresh`", restores("db", automated))
+
+
+def test_disabled_policy_keeps_its_options_when_it_is_resumed():
+    manager = manager_of(ARGO, listed({"syncPolicy": {"automated": {"enabled": False, "prune": True}}}))
+    assert manager.resume[-1] == restores("db", {"enabled": True, "prune": True})
+
+
+def test_deleted_policy_is_not_guessed():
+    step = manager_of(ARGO, listed({})).resume[-1]
+    assert "had before the pause" in step and "`" not in step
+
+
+def test_parent_application_is_paused_first_and_syncs_before_anything_resumes():
     child = resource({"syncPolicy": HEALS}, labels={"argocd.argoproj.io/instance": "argocd_root"})
     manager = manager_of(ARGO, {"items": [child]}, {"items": [resource({"syncPolicy": HEALS})]})
     assert manager.pause == tuple(
         f"`argocd app set {app} --sync-policy none`" for app in ("argocd/root", "db")
     )
-    assert manager.resume[0] == "`argocd app set db --sync-policy automated --self-heal --auto-prune`"
+    # The parent's sync resumes the child, which must have seen the commit by then.
+    assert manager.resume == (
+        "`argocd app get db --refresh`",
+        "`argocd app sync argocd/root`",
+        restores("argocd/root", HEALS["automated"]),
+        restores("db", HEALS["automated"]),
+    )
 
 
 ROOT = {"argocd.argoproj.io/instance": "root"}
+TOP = {"argocd.argoproj.io/instance": "top"}
 DENIED = ApiForbidden("no", "", 403)
 DISABLED = {"syncPolicy": {"automated": {"enabled": False}}}
 LEAVES_POLICY = {"group": "*", "kind": "Application", "jsonPointers": ["/spec/syncPolicy"]}
@@ -187,6 +219,112 @@ def test_flux_parent_counts_only_if_it_resets_suspend(spec, writer, parent, expe
     manager = manager_of(KUSTOMIZE, group, child, group, resource(parent))
     assert manager.reverts == expected
     assert [step.split()[-1] for step in manager.pause] == to_pause
+
+
+CHART = {"syncPolicy": HEALS, "source": {"chart": "etcd"}}
+RESUME_CHART = restores("db", HEALS["automated"])
+
+
+def test_parent_that_needs_no_pause_only_syncs():
+    parent = listed({"syncPolicy": RESPECTS, "ignoreDifferences": [LEAVES_POLICY]}, labels=TOP)
+    manager = manager_of(ARGO, listed(CHART, labels=ROOT), parent, ACTIVE)
+    assert manager.pause == ("`argocd app set db --sync-policy none`",)
+    assert manager.resume == ("`argocd app sync top`", "`argocd app sync root`", RESUME_CHART)
+
+
+def test_application_in_the_middle_is_refreshed_before_the_top_resumes_it():
+    parent = listed({"syncPolicy": HEALS, "source": {"repoURL": "git", "path": "apps"}}, labels=TOP)
+    manager = manager_of(ARGO, listed(CHART, labels=ROOT), parent, ACTIVE)
+    assert [" ".join(step.strip("`").split()[2:4]) for step in manager.resume] == [
+        "get root", "sync top", "patch top", "sync root", "patch root", "patch db",
+    ]  # fmt: skip
+    assert manager.source == "its Helm values in git apps"
+
+
+@pytest.mark.parametrize("parents", [[listed({})], [DENIED] * 5], ids=["paused", "unreadable"])
+def test_parent_without_a_known_policy_still_syncs_first(parents):
+    steps = manager_of(ARGO, listed(CHART, labels=ROOT), *parents).resume
+    assert (steps[0], steps[-1]) == ("`argocd app sync root`", RESUME_CHART)
+
+
+def test_application_set_passes_the_values_on_before_it_resumes_its_application():
+    child = listed(CHART, ownerReferences=[{"kind": "ApplicationSet", "name": "all"}])
+    parent = resource({"template": {"spec": CHART}}, labels=ROOT)
+    sync, wait, restore, resume = manager_of(ARGO, child, parent, ACTIVE).resume
+    assert (sync, resume) == ("`argocd app sync root`", RESUME_CHART)
+    assert wait.startswith("wait until ApplicationSet all") and "ignoreApplicationDifferences" in restore
+
+
+GROUP = {"preferredVersion": {"version": "v1"}}
+DETECTS = {"driftDetection": {"mode": "enabled"}}
+
+
+def under(parent, spec):
+    return GROUP, resource(spec, labels={"kustomize.toolkit.fluxcd.io/name": parent} if parent else {})
+
+
+def from_git(name, **spec):
+    return {"sourceRef": {"kind": "GitRepository", "name": name}, **spec}
+
+
+def flux_verbs(steps):
+    return [" ".join(step.strip("`").split()[3:]) for step in steps]
+
+
+@pytest.mark.parametrize(
+    ("release", "parent", "to_pause", "verb"),
+    [
+        (DETECTS, {}, ["helmrelease db"], "reconcile"),
+        (DETECTS | {"suspend": True}, {}, [], "reconcile"),
+        (DETECTS | {"suspend": True}, {"suspend": True}, [], "resume"),
+        (DETECTS | {"suspend": False}, {}, ["kustomization apps", "helmrelease db"], "resume"),
+        ({"suspend": False}, {}, ["helmrelease db"], "reconcile"),
+    ],
+)
+def test_kustomization_applies_the_commit_before_its_release_resumes(release, parent, to_pause, verb):
+    manager = manager_of(HELM, *under("apps", release), *under("", from_git("fleet", **parent)))
+    assert flux_verbs(manager.pause) == [f"suspend {name}" for name in to_pause]
+    assert flux_verbs(manager.resume) == [
+        "reconcile source git fleet", f"{verb} kustomization apps", "resume helmrelease db",
+    ]  # fmt: skip
+    assert manager.source == "its spec.values in GitRepository fleet"
+
+
+def test_unreadable_kustomization_is_fetched_and_resumed_before_its_release():
+    fetch, *resumes = manager_of(HELM, *under("apps", DETECTS), DENIED).resume
+    assert "source of Flux Kustomization apps" in fetch
+    assert flux_verbs(resumes) == ["resume kustomization apps", "resume helmrelease db"]
+
+
+def test_release_without_a_parent_is_only_resumed():
+    manager = manager_of(HELM, *under("", DETECTS))
+    assert (flux_verbs(manager.resume), manager.source) == (["resume helmrelease db"], "its spec.values")
+
+
+def test_chain_is_reconciled_from_the_top_and_fetches_a_shared_source_once():
+    chain = (*under("apps", DETECTS), *under("top", from_git("fleet", suspend=False)))
+    manager = manager_of(HELM, *chain, *under("", from_git("fleet")))
+    assert flux_verbs(manager.pause) == ["suspend helmrelease db"]
+    assert flux_verbs(manager.resume) == [
+        "reconcile source git fleet", "reconcile kustomization top", "reconcile kustomization apps",
+        "resume helmrelease db",
+    ]  # fmt: skip
+
+
+@pytest.mark.parametrize(
+    ("spec", "parent", "position"),
+    [({"suspend": False}, {}, 0), ({"suspend": True}, {"suspend": True}, 0), ({}, {}, 2)],
+)
+def test_child_fetches_its_source_before_its_parent_only_if_that_may_resume_it(spec, parent, position):
+    manager = manager_of(
+        KUSTOMIZE, *under("apps", from_git("own", **spec)), *under("", from_git("fleet", **parent))
+    )
+    assert flux_verbs(manager.resume).index("reconcile source git own") == position
+
+
+def test_release_fetches_a_chart_from_git():
+    manager = manager_of(HELM, *under("", {"chart": {"spec": from_git("charts")}}))
+    assert flux_verbs(manager.resume) == ["reconcile source git charts", "resume helmrelease db"]
 
 
 def controlled_by(group, *, controller=True):
