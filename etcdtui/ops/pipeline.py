@@ -1,8 +1,9 @@
-"""Prepares every plan for its review, whatever its `Mode`, in three stages.
+"""Prepares every plan for its review, whatever its `Mode`, in four stages.
 
 1. The `PASSES` add steps or notes. One raises an error only if it cannot plan its steps.
 2. The plan records the facts of the review, for the preconditions that compare with it later.
 3. The preconditions that read the nodes are asked.
+4. The steps record how their nodes are started, as those reads have found it.
 
 All of this must be idempotent, because the steps of a resumed plan have been through it before.
 """
@@ -21,6 +22,7 @@ from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.preconditions import Facts, review
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.safety.expectations import with_expectations
+from etcdtui.ops.engine.safety.starts import with_current_starts
 from etcdtui.ops.preconditions import all_preconditions
 from etcdtui.ops.reach import adapt_to_nodes
 from etcdtui.ops.shared.checks.observed import record_timeout
@@ -59,6 +61,8 @@ class Situation:
     """The steps that come before the plan's own, if it resumes another."""
     is_data_checked: bool = False
     """Whether the planner needed `ClusterState.data_loss`, so that it is up to date."""
+    is_reviewed: bool = True
+    """False for an automatic undo, which may run only what the review of the undone plan has covered."""
 
     @property
     def state(self) -> ClusterState:
@@ -123,4 +127,9 @@ def make_safe(plan: Plan, situation: Situation) -> Plan:
         plan = safety_pass(plan, situation)
 
     plan = _record_review(plan, situation)
-    return review(all_preconditions(), situation.facts(plan))
+    plan = review(all_preconditions(), situation.facts(plan))
+    if not situation.is_reviewed:
+        return plan
+
+    earlier = situation.interrupted.forward.all_steps if situation.interrupted else ()
+    return with_current_starts(plan, situation.provider, earlier)

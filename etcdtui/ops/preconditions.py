@@ -107,6 +107,7 @@ from etcdtui.ops.arguments.rolling import (
 from etcdtui.ops.arguments.settings import EndpointsStay, Reconfigure
 from etcdtui.ops.engine.guards import GUARDS
 from etcdtui.ops.engine.preconditions import Precondition, Repeat, Table
+from etcdtui.ops.engine.safety.starts import check_starts
 from etcdtui.ops.shared.checks.disk_space import check_database_space
 from etcdtui.ops.shared.checks.foreign_wal import ARCHIVE_WAL, check_wal_of_member
 from etcdtui.ops.shared.checks.observed import check_identity, check_settled
@@ -244,6 +245,8 @@ PRECONDITIONS = (
     Precondition(OwnerReverted.check, _ALL_STEPS, check_not_reverted, Repeat.BEFORE_STEP),
     Precondition(AsExpected.check, _ALL_STEPS, check_expectations, Repeat.BEFORE_STEP),
     Precondition("tools", _ALL_STEPS, check_tools, Repeat.NEVER, is_slow=_always),
+    # It uses the detections that the rows above have refreshed.
+    Precondition("same-start", _ALL_STEPS, check_starts),
     Precondition(RecordsReadable.check, _ALL_STEPS, check_records_readable, Repeat.NEVER),
     # -- by the arguments that a step lists: nodes
     Precondition(NodeRunning.check, (NodeRunning,), check_node_running,

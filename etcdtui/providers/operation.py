@@ -5,13 +5,37 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field, replace
 from functools import reduce
+from typing import Protocol
 
 from etcdtui.model.notes import StepResult
 from etcdtui.providers.progress import LISTENER, slowest_only
 from etcdtui.tasks import parallel
 
-_observer: ContextVar[Callable[[Operation], None] | None] = ContextVar("observer", default=None)
+_observer: ContextVar[StepObserver | None] = ContextVar("observer", default=None)
 _is_reviewed: ContextVar[bool] = ContextVar("is_reviewed", default=False)
+
+
+@dataclass(frozen=True, slots=True)
+class StartMethod:
+    """The way in which a node's etcd is started. It has no secrets. An empty field is unknown."""
+
+    line: str
+    """The command for display. Untrusted text."""
+    manager: str
+    """The kind of service, such as ``systemd unit``."""
+    service: str = ""
+    """The unit, manifest or container. Empty if etcdtui runs etcd's command itself."""
+    data_dir: str = ""
+    binary: str = ""
+    """The words of etcd's command that are no flags."""
+    settings: dict[str, str] = field(default_factory=dict)
+    """The other flags and variables, without the content of a configuration file."""
+    is_partial: bool = False
+    """Whether there may be further settings, which only root can read."""
+    cwd: str = ""
+    uid: int | None = None
+    is_proposal: bool = False
+    """Whether the command is for data that a search has found, and has never run."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,6 +56,8 @@ class Operation:
     """
     check: Callable[[], None] = field(default=lambda: None, kw_only=True)
     """Raises ProviderError if a new plan must not have the operation. A running plan does not ask again."""
+    start: StartMethod | None = field(default=None, kw_only=True)
+    """Set if it starts a node that can be started in several ways. `perform` calls `announce_start` then."""
 
     def unchecked(self) -> Operation:
         """Return it without `check`, for a step that depends on what earlier steps of its plan will do."""
@@ -40,7 +66,7 @@ class Operation:
     def run(self) -> StepResult:
         """Make the change. Raises ProviderError."""
         if (observer := _observer.get()) is not None:
-            observer(self)
+            observer.before_operation(self)
         return StepResult.of(self.perform())
 
 
@@ -57,7 +83,8 @@ def joined(parts: Sequence[Operation | str]) -> Operation:
 
     summaries = (part if isinstance(part, str) else part.summary for part in parts)
     commands = tuple(command for operation in operations for command in operation.commands)
-    return Operation("; ".join(filter(None, summaries)), perform, commands, check=check)
+    start = next((operation.start for operation in operations if operation.start is not None), None)
+    return Operation("; ".join(filter(None, summaries)), perform, commands, check=check, start=start)
 
 
 def together(operations: Sequence[Operation]) -> Operation:
@@ -78,9 +105,22 @@ def together(operations: Sequence[Operation]) -> Operation:
     return replace(joined(operations), perform=perform)
 
 
+class StepObserver(Protocol):
+    """Learns what a step is about to run. It prevents that by raising an EtcdtuiError."""
+
+    def before_operation(self, operation: Operation) -> None: ...
+    def before_start(self, method: StartMethod) -> None: ...
+
+
+def announce_start(method: StartMethod) -> None:
+    """Call this after the last read of a node, just before its start. Raises if that was not reviewed."""
+    if (observer := _observer.get()) is not None:
+        observer.before_start(method)
+
+
 @contextmanager
-def observed_by(observer: Callable[[Operation], None]) -> Iterator[None]:
-    """Within the block, pass every operation of this thread to `observer` before it runs."""
+def observed_by(observer: StepObserver) -> Iterator[None]:
+    """Within the block, pass every operation and start of this thread to `observer` before it runs."""
     token = _observer.set(observer)
     try:
         yield

@@ -49,7 +49,7 @@ from etcdtui.ops.engine.answers import Check as Check
 from etcdtui.ops.engine.data_seen import DataSeen
 from etcdtui.ops.engine.plan_migration import notes_of, saved_plan
 from etcdtui.paths import read_private
-from etcdtui.providers.operation import Operation
+from etcdtui.providers.operation import Operation, StartMethod
 
 
 def checks(*items: AnyCheck) -> tuple[Check, ...]:
@@ -64,6 +64,8 @@ class Expected:
     versions: tuple[str, ...] = ()
     settings: dict[str, tuple[str, ...]] | None = None
     """By flag name. An empty value or a missing name means that the flag is not set."""
+    start: StartMethod | None = None
+    """The start that the review has shown. Without one, only a node that the plan sets up is started."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,7 +95,7 @@ class Step:
     commands: tuple[str, ...] = ()
     """The `Operation.commands`, for the details of the review. The runner reports other commands."""
     expects: Expected = Expected()
-    """The arguments of the precondition ``as-expected``, which the pipeline records."""
+    """The arguments of the preconditions ``as-expected`` and ``same-start``, which the pipeline records."""
 
     @classmethod
     def of(
@@ -110,12 +112,11 @@ class Step:
         again: bool = False,
     ) -> Step:
         """Return a step with typed arguments. Raises ProviderError if the operation's check refuses it."""
-        line, commands = _reviewed(call)
         check = None if verify is None else Check.of(verify)
-        return cls(
-            args.verb, args.stored(), title, line, checks(*guards), check, verify_timeout, undo, final, again,
-            commands,
-        )  # fmt: skip
+        step = cls(
+            args.verb, args.stored(), title, "", checks(*guards), check, verify_timeout, undo, final, again
+        )
+        return step.with_call(call)
 
     def is_a(self, *kinds: type[StepArgs]) -> bool:
         return any(self.verb == kind.verb for kind in kinds)
@@ -125,9 +126,14 @@ class Step:
         return kind.read(self.args) if self.is_a(kind) else None
 
     def with_call(self, call: str | Operation) -> Step:
-        """Return the step with another operation for its review."""
-        line, commands = _reviewed(call)
-        return replace(self, call=line, commands=commands)
+        """Return the step with another operation for its review. A string only describes the same one."""
+        if isinstance(call, str):
+            return replace(self, call=call, commands=())
+        call.check()
+        return replace(self, call=call.summary, commands=call.commands).with_start(call.start)
+
+    def with_start(self, method: StartMethod | None) -> Step:
+        return replace(self, expects=replace(self.expects, start=method))
 
     def with_args(self, args: StepArgs) -> Step:
         """Return the step with changed arguments of the same verb."""
@@ -159,13 +165,6 @@ class Step:
         Such a step plans the argument ``own`` as False, and its executor sets it when it makes the change.
         """
         return self.undo if self.args.get("own", True) else None
-
-
-def _reviewed(call: str | Operation) -> tuple[str, tuple[str, ...]]:
-    if isinstance(call, str):
-        return call, ()
-    call.check()
-    return call.summary, call.commands
 
 
 def all_args[A: StepArgs](steps: Iterable[Step], kind: type[A]) -> list[A]:

@@ -74,12 +74,13 @@ from etcdtui.ops.engine.safety import node_records
 from etcdtui.ops.engine.safety.closing import Closing, ClosingCheck, check_step
 from etcdtui.ops.engine.safety.runner_checks import RUNNER_CHECKS, BeforeStep, check_own_data
 from etcdtui.ops.engine.safety.split_brain import stop_foreign_nodes
+from etcdtui.ops.engine.safety.starts import require_reviewed_start
 from etcdtui.ops.engine.safety.transition import is_in_transition
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.ops.engine.waiting import CHECK_INTERVAL, WaitEnd, wait_for
 from etcdtui.providers.capabilities import has_hosts, has_pods
 from etcdtui.providers.moment import end_moment
-from etcdtui.providers.operation import Operation, observed_by
+from etcdtui.providers.operation import Operation, StartMethod, observed_by
 from etcdtui.providers.timeouts import extended_timeouts
 from etcdtui.tasks import Tasks, parallel
 
@@ -168,6 +169,32 @@ class _PlanStopped(Exception):
     final: bool = False
     described: str = ""
     """The node whose current state the cause describes."""
+
+
+@dataclass
+class _StepCommands:
+    """Observes the executor of one step, and collects its commands for the audit log."""
+
+    plan: Plan
+    index: int
+    unreviewed: list[str] = field(default_factory=list)
+    """The commands that the step has run although its review had others."""
+    starts: list[str] = field(default_factory=list)
+    """The commands with which it has started etcd."""
+
+    @property
+    def logged(self) -> list[str]:
+        return [*self.unreviewed, *self.starts]
+
+    def before_operation(self, operation: Operation) -> None:
+        """The step still runs. A refusal could leave the cluster stopped because of a new process ID."""
+        reviewed = self.plan.steps[self.index].commands
+        if reviewed and operation.start is None:
+            self.unreviewed += (command for command in operation.commands if command not in reviewed)
+
+    def before_start(self, method: StartMethod) -> None:
+        require_reviewed_start(self.plan, self.index, method)
+        self.starts.append(method.line)
 
 
 def run(
@@ -263,8 +290,8 @@ class _Run:
     reports: list[str] = field(default_factory=list)
     """For each completed step, the texts of its result and of its verification."""
     notes: list[Note] = field(default_factory=list)
-    unreviewed: dict[int, list[str]] = field(default_factory=dict)
-    """By index, the commands that a step has run although its review had others."""
+    commands: dict[int, _StepCommands] = field(default_factory=dict)
+    """By the index of their step."""
     ahead: dict[int, Future[StepResult]] = field(default_factory=dict)
     """By index, the outcomes of the later steps that have run together with the current step."""
     closing_check: ClosingCheck | None = None
@@ -510,7 +537,8 @@ class _Run:
     def _end_step(
         self, outcome: Outcome, text: str, before: ClusterState, notes: Sequence[Note] = ()
     ) -> None:
-        if unreviewed := self.unreviewed.get(self.index, []):
+        commands = self._commands_of(self.index)
+        if commands.unreviewed:
             title = self.plan.steps[self.index].title
             self.notes.append(
                 warning(f'"{title}" ran another command than the review showed: see the audit log')
@@ -523,7 +551,7 @@ class _Run:
                 result=text,
                 before=before,
                 after=self.state,
-                commands=unreviewed,
+                commands=commands.logged,
                 notes=notes,
             )
         except AuditError as error:
@@ -781,23 +809,19 @@ class _Run:
             return self._run_executor(index)
 
     def _run_executor(self, index: int) -> StepResult:
-        with observed_by(partial(self._compare, index)):
+        with observed_by(self._commands_of(index)):
             return execute(self.plan.steps[index], self.context, self.executors)
 
     def _end_steps_ahead(self) -> None:
         """Log the companions of a failed step. They were not verified, so `resume` checks them."""
         for index, outcome in self.ahead.items():
             text = sanitize(str(outcome.exception() or outcome.result().text))
-            self.log.write(Phase.END, index, outcome=Outcome.UNKNOWN, result=f"not verified: {text}")
+            result = f"not verified: {text}"
+            commands = self._commands_of(index).logged
+            self.log.write(Phase.END, index, outcome=Outcome.UNKNOWN, result=result, commands=commands)
 
-    def _compare(self, index: int, operation: Operation) -> None:
-        """Record the commands that differ from the review, because the node has changed since.
-
-        The step still runs. A refusal could leave the cluster stopped because of a new process ID.
-        """
-        if reviewed := self.plan.steps[index].commands:
-            others = (command for command in operation.commands if command not in reviewed)
-            self.unreviewed.setdefault(index, []).extend(others)
+    def _commands_of(self, index: int) -> _StepCommands:
+        return self.commands.setdefault(index, _StepCommands(self.plan, index))
 
     def _stopped_by(self, error: EtcdtuiError, step: Step) -> _PlanStopped:
         text = sanitize(str(error))

@@ -2,11 +2,12 @@
 
 import shlex
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 
 from etcdtui.errors import NodeError, ProviderError
+from etcdtui.model.settings.secret_values import masked_line
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.capabilities import Release
 from etcdtui.providers.local.binaries import Binary
@@ -20,11 +21,16 @@ from etcdtui.providers.local.cluster import (
 )
 from etcdtui.providers.local.cluster_file import CLUSTER_FILE, locked
 from etcdtui.providers.local.node import wait_for_exit
-from etcdtui.providers.operation import Operation
+from etcdtui.providers.operation import Operation, StartMethod, announce_start
+from etcdtui.providers.start_method import with_command
 
 KILL_WAIT = 5.0
 """Timeout in seconds for a process to exit after SIGKILL."""
 _RESTART_DELAY = 0.3
+
+
+def _start_method(argv: Sequence[str]) -> StartMethod:
+    return with_command(StartMethod(masked_line(argv, {}), "process"), argv, {})
 
 
 class LocalLifecycle:
@@ -54,7 +60,8 @@ class LocalLifecycle:
             if local is not None and local.process() is not None:
                 self._cluster.binary_for(node)
 
-        return Operation(shlex.join(argv), partial(self._start_node, node), check=require_binary)
+        perform = partial(self._start_node, node)
+        return Operation(shlex.join(argv), perform, check=require_binary, start=_start_method(argv))
 
     def _start_node(self, node: str) -> str:
         """Raises NodeError if etcd cannot be started or exits immediately, or ProviderError without etcd."""
@@ -67,6 +74,8 @@ class LocalLifecycle:
             is_running = bool(survivors)
 
         if not is_running:
+            self._cluster.refresh()
+            announce_start(_start_method(self._cluster.command(node)))
             self._start_with_retries(node)
 
         run = local.run()

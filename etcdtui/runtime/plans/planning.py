@@ -203,7 +203,13 @@ class Planning:
         return CopyReader(self._session.provider, state)
 
     def make_safe(
-        self, plan: Plan, request: Request, interrupted: InterruptedPlan | None, copies: CopyReader
+        self,
+        plan: Plan,
+        request: Request,
+        interrupted: InterruptedPlan | None,
+        copies: CopyReader,
+        *,
+        is_reviewed: bool = True,
     ) -> Plan:
         action = find_action(plan.action)
         situation = Situation(
@@ -214,6 +220,7 @@ class Planning:
             interrupted,
             executed=executed_before(plan, interrupted),
             is_data_checked=action is not None and action.needs_data_check and not plan.mode.continues,
+            is_reviewed=is_reviewed,
         )
         self._check_lock_early(plan)
         plan = make_safe(plan, situation)

@@ -86,14 +86,14 @@ class Resuming:
                 error.hint, error.command = resume.way_back(interrupted, request.state)
             raise
 
-    def undo(self, plan: InterruptedPlan) -> Plan:
+    def undo(self, plan: InterruptedPlan, *, is_reviewed: bool = True) -> Plan:
         """Return a plan that reverts the completed steps. Raises UsageError when that is not possible."""
         interrupted = self._reload(plan)
         state = self._state_for(interrupted.entry.plan)
         request = self._planning.full_request(state)
         copies = self._planning.copies(state)
-        undo = resume.undo_plan(interrupted, state, request.plan_id)
-        return self._planning.make_safe(adapt_stored(undo, interrupted, copies), request, interrupted, copies)
+        undo = adapt_stored(resume.undo_plan(interrupted, state, request.plan_id), interrupted, copies)
+        return self._planning.make_safe(undo, request, interrupted, copies, is_reviewed=is_reviewed)
 
     def dismiss(self, plan: InterruptedPlan) -> None:
         """Remove a plan from the list and change nothing else. Raises UsageError or StoreError."""

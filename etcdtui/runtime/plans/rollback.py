@@ -78,7 +78,7 @@ class AutomaticRollback:
             interrupted = next(
                 candidate for candidate in self._planning.interrupted() if candidate.id == plan.id
             )
-            undo = self._resuming.undo(interrupted)
+            undo = self._resuming.undo(interrupted, is_reviewed=False)
         except StopIteration, UsageError:
             return result
         except EtcdtuiError as error:
@@ -94,9 +94,8 @@ class AutomaticRollback:
     def _remove_learner(self, plan: Plan, result: Result) -> Result:
         """Remove the learner that a failed plan has added, because it would block the next attempt."""
         with suppress(StopIteration, UsageError):
-            undo = self._resuming.undo(
-                next(stored for stored in self._planning.interrupted() if stored.id == plan.id)
-            )
+            interrupted = next(stored for stored in self._planning.interrupted() if stored.id == plan.id)
+            undo = self._resuming.undo(interrupted, is_reviewed=False)
             if removal := learner_removal(undo, self._session.fresh()):
                 # The task is part of the plan, so that it is also shown after a `resume` of the removal.
                 again = task("fix the cause, then try again", Command("add-member"))

@@ -147,7 +147,8 @@ def test_stop_and_start_send_the_commands_that_were_planned_before_the_stop(
                 assert operation.commands == reviewed.commands
                 assert len(reviewed.commands) == count
                 sent.clear()
-                assert "changed since the review" not in operation.run().text
+                assert operation.start == reviewed.start
+                operation.run()
                 for command in reviewed.commands:
                     assert any(line.endswith(command.removeprefix("sudo ")) for line in sent)
         seen.settled()

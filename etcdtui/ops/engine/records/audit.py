@@ -102,7 +102,7 @@ class Record:
     members_after: list[dict[str, Any]] | None = None
     who: Mapping[str, str | None] = field(default_factory=who)
     commands: tuple[str, ...] = ()
-    """Before a step: its reviewed commands. After it: any that it ran instead."""
+    """Before a step: its reviewed commands. After it: any that it ran instead, and its starts of etcd."""
     waived: tuple[str, ...] = ()
     """For `Phase.OVERRIDE`: the names of the checks that have refused."""
 

@@ -40,7 +40,7 @@ def with_expectations(
     settings_of = cache(partial(_read_settings, provider))
     earlier = {(step.verb, step.node): replace(step.expects, members=()) for step in stale}
     recorded = _with_each(plan.steps, partial(_expected, plan, state, settings_of))
-    steps = [replace(step, expects=earlier.get((step.verb, step.node), step.expects)) for step in recorded]
+    steps = [_expecting(step, earlier.get((step.verb, step.node), step.expects)) for step in recorded]
     return replace(plan, steps=expect_members(steps, plan.members))
 
 
@@ -58,9 +58,14 @@ def expect_members(steps: Sequence[Step], members: tuple[int, ...] | None) -> tu
 
 def _with_each(steps: Iterable[Step], expected: Callable[[Step], Expected]) -> tuple[Step, ...]:
     def update(step: Step) -> Step:
-        return replace(step, expects=expected(step), undo=step.undo and update(step.undo))
+        return _expecting(replace(step, undo=step.undo and update(step.undo)), expected(step))
 
     return tuple(map(update, steps))
+
+
+def _expecting(step: Step, expected: Expected) -> Step:
+    """The start stays, because it belongs to the step's call."""
+    return replace(step, expects=replace(expected, start=step.expects.start))
 
 
 def _expected(

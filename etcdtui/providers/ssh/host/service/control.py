@@ -8,7 +8,7 @@ from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.moment import end_moment
-from etcdtui.providers.operation import Operation
+from etcdtui.providers.operation import Operation, announce_start
 from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.providers.ssh.host.data.wal_dir import complete_move
 from etcdtui.providers.ssh.host.detect.supervision import HostAction
@@ -22,6 +22,7 @@ from etcdtui.providers.ssh.host.service.manager import (
     unknown_if_disconnected,
 )
 from etcdtui.providers.ssh.host.service.managers import manager_of
+from etcdtui.providers.ssh.host.service.start_method import start_method
 
 KILL_WAIT = 5.0
 
@@ -58,8 +59,11 @@ class ServiceControl:
 
     def plan_start(self, version: str = "") -> Operation:
         del version  # The path of etcd is the same for every version.
-        operation = self._detected().plan_start(self.start, self._latest_pid())
-        return replace(operation, check=self._require_startable)
+        manager = self._detected()
+        pid = self._latest_pid()
+        operation = manager.plan_start(self.start, pid)
+        method = start_method(self.host, manager.command(HostAction.START, pid))
+        return replace(operation, check=self._require_startable, start=method)
 
     def _require_startable(self) -> None:
         """Refuse a plan that stops a running etcd and could not start it again."""
@@ -83,8 +87,8 @@ class ServiceControl:
         manager = self._manager
         return manager.plan_restart(self.restart) if manager.restarts_in_place else None
 
-    def start(self, planned: str = "") -> str:
-        """Start etcd. `planned` is the summary of the operation, if there is one."""
+    def start(self) -> str:
+        """Start etcd. In a plan, raises if the probes find another way to start it than the reviewed one."""
         complete_move(Files(self.host))
         with self.host.shell.early_session():
             status = self._manager.status()
@@ -93,7 +97,10 @@ class ServiceControl:
 
             self._manager.require_data()
             end_moment()
-            return self._manager.start(self._log, planned)
+            manager = self._manager
+            control = manager.command(HostAction.START)
+            announce_start(start_method(self.host, control))
+            return manager.start(self._log, control.summary)
 
     def stop(self, timeout: float) -> str:
         with self.host.shell.early_session():

@@ -6,7 +6,6 @@ Each kind has a module, and `etcdtui.providers.ssh.host.service.managers` choose
 import contextlib
 import shlex
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from functools import partial
 from typing import Any, NamedTuple, Protocol
 
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
@@ -155,13 +154,12 @@ class Manager:
         known = () if control.prose else (control.command,)
         return self.host.shell.operation(control.summary, perform, *known)
 
-    def plan_start(self, perform: Callable[..., str], pid: int | None) -> Operation:
-        """`perform` may be given the reviewed summary."""
+    def plan_start(self, perform: Callable[[], str], pid: int | None) -> Operation:
         control = self.command(HostAction.START, pid)
         if self.host.available:
             # Preparing the host may give it another unit than the one that its package has installed.
             return self.host.shell.operation("start etcd with the prepared settings", perform)
-        return self.operation(control, partial(perform, control.summary))
+        return self.operation(control, perform)
 
     def plan_stop(self, perform: Callable[[], str], pid: int | None) -> Operation:
         return self.operation(self.command(HostAction.STOP, pid), perform)
