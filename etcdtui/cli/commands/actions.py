@@ -154,8 +154,7 @@ def _ask(
     if outages := _refusals(args, plan, verdicts):
         question = f"To confirm the outage, type the cluster name ({sanitize(plan.short_name)}):"
         confirm(question, "--yes or --dry-run", "cancelled", review(), plan.accepted_names)
-        waived = consent.waived.union(waivable(outages))
-        return dataclasses.replace(consent, waived=waived, confirms_outage=not consent.is_given)
+        return dataclasses.replace(consent.with_shown(outages), confirms_outage=not consent.is_given)
 
     cluster = "" if has_selector(args) else f"{plan.short_name}: "
     confirm(sanitize(cluster) + _named(session, plan.title), "--yes or --dry-run", "cancelled", review())

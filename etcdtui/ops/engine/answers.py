@@ -1,6 +1,7 @@
 """A check by its name and arguments, and the answer of a precondition."""
 
-from dataclasses import dataclass, field
+from collections.abc import Iterable
+from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
 from etcdtui.errors import GuardRefused
@@ -53,6 +54,8 @@ class Answer:
     """The precondition that has answered. The engine fills it in."""
     is_outage: bool = False
     """Whether it refuses only because the cluster would stop serving, and not because of a doubt."""
+    subjects: tuple[str, ...] = ()
+    """The nodes or members at risk. A consent that was given in a review covers no others."""
 
     def yields(self, *, override: bool, accept_data_loss: bool) -> bool:
         """Return whether the plan may run with these decisions of the operator."""
@@ -76,6 +79,12 @@ def allow(reason: str = "") -> Answer:
 
 
 def refuse(
-    reason: str, *, overridable: bool = False, loses_data: bool = False, final: bool = False
+    reason: str,
+    *,
+    overridable: bool = False,
+    loses_data: bool = False,
+    final: bool = False,
+    subjects: Iterable[str] = (),
 ) -> Answer:
-    return Answer(ok=False, reason=reason, overridable=overridable, loses_data=loses_data, final=final)
+    answer = Answer(ok=False, reason=reason, overridable=overridable, loses_data=loses_data, final=final)
+    return replace(answer, subjects=tuple(subjects))

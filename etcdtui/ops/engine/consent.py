@@ -1,7 +1,7 @@
 """The refusals that the operator has decided to waive."""
 
 from collections.abc import Collection, Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from etcdtui.ops.engine.answers import Answer
 
@@ -19,17 +19,25 @@ class Consent:
     """Whether to pass the checks that protect the only copy of data."""
     waived: frozenset[str] = frozenset()
     """The names of single checks to waive."""
-    shown_losses: frozenset[str] | None = None
-    """If set, `accept_data_loss` passes only the checks with these names."""
+    shown: tuple[Answer, ...] = ()
+    """The refusals that were accepted in a review. They limit the waivers and the loss that they imply."""
     confirms_outage: bool = False
     """Whether the operator has confirmed an intended outage, and has accepted no other risk."""
 
     @classmethod
     def to_review(cls, verdicts: Iterable[Answer]) -> Consent:
         """Return the consent to the refusals that a review has shown, and to no other check."""
-        refusals = [verdict for verdict in verdicts if not verdict.ok]
-        losses = frozenset(verdict.check.name for verdict in refusals if verdict.loses_data)
-        return cls(accept_data_loss=bool(losses), waived=frozenset(waivable(refusals)), shown_losses=losses)
+        return cls().with_shown(verdicts)
+
+    def with_shown(self, verdicts: Iterable[Answer]) -> Consent:
+        """Add the refusals that a review has shown, and that this consent does not pass yet."""
+        refusals = tuple(verdict for verdict in verdicts if not self.allows(verdict))
+        return replace(
+            self,
+            accept_data_loss=self.accept_data_loss or any(refusal.loses_data for refusal in refusals),
+            waived=self.waived.union(waivable(refusals)),
+            shown=(*self.shown, *refusals),
+        )
 
     @property
     def is_given(self) -> bool:
@@ -44,9 +52,25 @@ class Consent:
 
     def allows(self, verdict: Answer) -> bool:
         """Return whether a plan may run with this result of a check."""
+        return verdict.yields(override=self.covers(verdict), accept_data_loss=self._accepts_loss(verdict))
+
+    def covers(self, verdict: Answer) -> bool:
+        """Return whether the operator has waived the check of a refusal, for the nodes that it is about."""
         name = verdict.check.name
-        is_shown = self.shown_losses is None or name in self.shown_losses
-        return verdict.yields(override=self.waives(name), accept_data_loss=self.accept_data_loss and is_shown)
+        shown = [answer for answer in self.shown if answer.overridable and answer.check.name == name]
+        return self.waives(name) and (not shown or _is_among(verdict, shown))
+
+    def _accepts_loss(self, verdict: Answer) -> bool:
+        shown = [answer for answer in self.shown if answer.loses_data]
+        return self.accept_data_loss and (not shown or _is_among(verdict, shown))
+
+
+def _is_among(verdict: Answer, shown: Iterable[Answer]) -> bool:
+    """A refusal without subjects, such as a failed read, may be about any node. So no finding covers it."""
+    same_check = [answer for answer in shown if answer.check.name == verdict.check.name]
+    if not verdict.subjects:
+        return any(not answer.subjects for answer in same_check)
+    return {subject for answer in same_check for subject in answer.subjects}.issuperset(verdict.subjects)
 
 
 NO_CONSENT = Consent()

@@ -72,13 +72,14 @@ from etcdtui.ops.engine.records.audit import Phase
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.safety import node_records
 from etcdtui.ops.engine.safety.closing import Closing, ClosingCheck, check_step
+from etcdtui.ops.engine.safety.identity import changed_membership
 from etcdtui.ops.engine.safety.runner_checks import RUNNER_CHECKS, BeforeStep, check_own_data
 from etcdtui.ops.engine.safety.split_brain import stop_foreign_nodes
 from etcdtui.ops.engine.safety.starts import require_reviewed_start
 from etcdtui.ops.engine.safety.transition import is_in_transition
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.ops.engine.waiting import CHECK_INTERVAL, WaitEnd, wait_for
-from etcdtui.providers.capabilities import has_hosts, has_pods
+from etcdtui.providers.capabilities import has_hosts, has_member_scripts, has_pods
 from etcdtui.providers.moment import end_moment
 from etcdtui.providers.operation import Operation, StartMethod, observed_by
 from etcdtui.providers.timeouts import extended_timeouts
@@ -575,7 +576,7 @@ class _Run:
         self._report(StepPhase.GUARD, "reading the cluster", is_routine=True)
         deadline = self.link.clock() + (GUARD_WAIT_MIDWAY if self.index else GUARD_WAIT)
         while refused := self._refused_while_connected(step):
-            is_decided = all(v.loses_data or self.consent.waives(v.check.name) for v in refused)
+            is_decided = all(v.loses_data or self.consent.covers(v) for v in refused)
             can_retry = not is_decided and is_in_transition(self.state)
             if not can_retry or self.link.clock() >= deadline:
                 self._refuse_or_override(step, refused)
@@ -669,6 +670,9 @@ class _Run:
 
     def _refuse_or_override(self, step: Step, refused: list[Answer]) -> None:
         """Stop the plan, unless the operator's consent covers all of these refusals."""
+        if self.consent.is_given and (change := self._change_since_consent(refused)):
+            self._refuse(step, f"{change}, and your consent was for the earlier members: make a new plan")
+
         left = [verdict for verdict in refused if not self.consent.allows(verdict)]
         if not left:
             self._waive(refused)
@@ -683,6 +687,15 @@ class _Run:
         self._refuse(
             step, reasons, overridable=can_pass and not loses_data, loses_data=loses_data, final=is_final
         )
+
+    def _change_since_consent(self, refused: Sequence[Answer]) -> str:
+        """Describe a change of the members that voids the consent to these refusals, if there is one."""
+        if self.index:
+            # A plan that is under way stops only for an outage. Some pods replace their member in a restart.
+            is_outage = any(verdict.is_outage for verdict in refused)
+            if not is_outage or has_member_scripts(self.context.provider):
+                return ""
+        return changed_membership(self.plan, self.state, self.index)
 
     def _waive(self, refused: Sequence[Answer]) -> None:
         """Log refusals that the operator has consented to, and report each one once."""

@@ -8,6 +8,7 @@ from etcdtui.ops.actions.nodes.start_stop import KILL_NODE, RESTART_NODE, STOP_A
 from etcdtui.ops.arguments.nodes import QuorumAfterLoss
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.answers import refuse
+from etcdtui.ops.engine.consent import Consent
 from etcdtui.ops.engine.outage import intended_outages
 from etcdtui.ops.engine.review import summary
 from etcdtui.ops.shared.checks.quorum import quorum_after_loss
@@ -55,3 +56,19 @@ def test_review_states_the_outage_beside_another_refusal():
 
     assert [remark.text for remark in remarks if remark.kind == "refused"] == ["another cluster"]
     assert [remark.label.strip() for remark in remarks if remark.kind == "warning"] == ["Writes:"]
+
+
+@pytest.mark.parametrize(
+    ("later", "is_covered"),
+    [
+        (simple(1), True),
+        (simple(2), False),
+        (simple(2, down=(2,)), False),
+        (replace(simple(1), members_error="timed out"), False),
+    ],
+)
+def test_confirmed_outage_covers_only_the_voters_of_its_review(later, is_covered):
+    _, shown = planned(RESTART_NODE, simple(1))
+    _, refusal = planned(RESTART_NODE, later)
+    assert not refusal.ok
+    assert Consent.to_review([shown]).allows(refusal) is is_covered

@@ -24,6 +24,7 @@ __all__ = ["clock", "cluster"]
 
 ANSWERS = {
     "quorum": Answer(False, "quorum", overridable=True),
+    "outage": Answer(False, "outage", overridable=True, is_outage=True),
     "space": Answer(False, "disk full", overridable=True),
     "writes": Answer(False, "writes", loses_data=True),
     "data": Answer(False, "data", loses_data=True),
@@ -101,6 +102,56 @@ def test_each_waived_refusal_is_reported_and_logged(cluster, guarded, consent):
 def test_consent_to_a_review_covers_only_its_refusals(cluster, guarded, later, outcome):
     consent = Consent.to_review(review(guarded("quorum data"), cluster.state()))
     assert run(guarded(f"quorum data {later}"), cluster, consent=consent).outcome == outcome
+
+
+def about(*subjects, **kind):
+    return Answer(False, "risk", check=Check("risk"), subjects=subjects, **kind)
+
+
+@pytest.mark.parametrize("kind", [{"overridable": True}, {"loses_data": True}])
+@pytest.mark.parametrize(
+    ("shown", "later", "is_allowed"),
+    [
+        ([("n1",)], ("n1",), True),
+        ([("n1", "n2")], ("n2",), True),
+        ([("n1",), ("n2",)], ("n1", "n2"), True),
+        ([()], (), True),
+        ([("n1",)], ("n2",), False),
+        ([("n1",)], ("n1", "n2"), False),
+        ([("n1",)], (), False),
+        ([()], ("n1",), False),
+    ],
+)
+def test_consent_to_a_review_covers_only_the_nodes_that_it_showed(kind, shown, later, is_allowed):
+    consent = Consent.to_review(about(*subjects, **kind) for subjects in shown)
+    assert consent.allows(about(*later, **kind)) is is_allowed
+
+
+def test_confirmation_at_a_prompt_does_not_limit_the_flags():
+    flags = Consent(accept_data_loss=True, waived=frozenset({"risk"}))
+    consent = flags.with_shown([about("n1", overridable=True), replace(ANSWERS["quorum"], check=Check("q"))])
+    assert consent.allows(about("n2", overridable=True)) and consent.allows(about("n2", loses_data=True))
+
+
+@pytest.mark.parametrize("consent", [Consent("lab"), Consent(waived=frozenset({"quorum"}))])
+def test_waiver_ends_with_a_change_of_the_members(cluster, guarded, consent):
+    plan = guarded("quorum")
+    assert run(plan, cluster, consent=consent).outcome is Outcome.DONE
+    result = run(plan, cluster.remove(3), consent=consent)
+    assert (result.outcome, result.overridable) == (Outcome.REFUSED, False)
+    assert "is gone, and your consent was for the earlier members" in result.message
+
+
+def test_plan_that_needs_no_waiver_runs_after_a_change_of_the_members(cluster, guarded):
+    plan = guarded("")
+    assert run(plan, cluster.remove(3), override="lab").outcome is Outcome.DONE
+
+
+@pytest.mark.parametrize(("name", "outcome"), [("outage", "failed"), ("space", "done")])
+def test_change_of_the_members_stops_a_running_plan_only_before_an_outage(cluster, guarded, name, outcome):
+    plan = guarded(name, before=[replace(WAIT, verb="colleague")])
+    executors = {"colleague": lambda *_: cluster.remove(3).name, "wait": lambda *_: ""}
+    assert run(plan, cluster, override="lab", executors=executors).outcome == outcome
 
 
 @pytest.mark.parametrize(("names", "final"), [("never", False), ("never final", True)])

@@ -41,6 +41,18 @@ def is_same_cluster(plan: Plan, state: ClusterState) -> bool:
     return all(answer.ok for answer in identity_answers(plan, state))
 
 
+def changed_membership(plan: Plan, state: ClusterState, done: int) -> str:
+    """Describe how others have changed the members since the review; empty if they have not.
+
+    Args:
+        done: the number of completed steps. After one that changes the members, any list is accepted.
+    """
+    own_changes = Trait.CHANGES_MEMBERS | Trait.FOUNDS | Trait.REPLACES_DATA
+    if plan.members is None or any(step.has(own_changes) for step in plan.steps[:done]):
+        return ""
+    return _same_members(SameMembers(plan.members), state).reason
+
+
 def removed_by(steps: tuple[Step, ...]) -> frozenset[int]:
     """Return the IDs of the members that these steps remove, as far as the steps know them."""
     return frozenset(step.member for step in steps if step.is_a(RemoveMember) and step.member is not None)

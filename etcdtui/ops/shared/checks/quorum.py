@@ -34,7 +34,9 @@ def quorum_after_loss(args: QuorumAfterLoss, state: ClusterState) -> Answer:
     if all(is_down(state, row) for row in voting):
         return allow(f"{names} {'is' if len(voting) == 1 else 'are'} already down: no vote is lost")
     reason = _describe_quorum_loss(args.doing, names, voting, after, state)
-    return Answer(ok=False, reason=reason, overridable=True, is_outage=True)
+    # The outage hits all voters, and each of them decides whether the quorum returns.
+    voters = tuple(member.hex_id for member in state.members if not member.is_learner)
+    return Answer(ok=False, reason=reason, overridable=True, is_outage=True, subjects=voters)
 
 
 def lost_rows(args: Loss, state: ClusterState) -> tuple[EndpointRow, ...]:

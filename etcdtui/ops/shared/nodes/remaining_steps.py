@@ -115,7 +115,7 @@ def check_expectations(facts: Facts) -> Answers:
 
     for step in facts.steps:
         for difference in differences(step, facts.state, facts.provider):
-            yield replace(difference, reason=f"{difference.reason}: {advice}")
+            yield replace(difference, reason=f"{difference.reason}: {advice}", subjects=(step.node,))
 
         edit = step.args_of(Reconfigure)
         if edit and edit.undo and edit.settings_paths and step.expects.settings is None:

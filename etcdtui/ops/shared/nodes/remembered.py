@@ -58,7 +58,8 @@ def check_secrets(facts: Facts) -> Answers:
         if is_remembered and (missing := hosts.missing_secrets(node.name)):
             text = f"{node.name} would start without {sanitize(', '.join(missing), 300)}"
             advice = "To keep them, start etcd on its host yourself"
-            yield refuse(f"{text}: secret values are not remembered. {advice}", overridable=True)
+            reason = f"{text}: secret values are not remembered. {advice}"
+            yield refuse(reason, overridable=True, subjects=[node.name])
 
 
 def _age(node: Node) -> str:
@@ -87,12 +88,13 @@ def _contradictions(facts: Facts, node: Node, found: LaterRuns) -> Iterator[Answ
     elif newer := [other for other in found.other_data if _is_newer(other, own, node)]:
         text = f"{node.name} has newer data in {newer[0].path} than its {command} uses ({own.path})"
         other = Option("data_dir", command="start")
-        yield refuse(f"{text}: {f'choose it with {other}' if is_found else advice}", loses_data=True)
+        reason = f"{text}: {f'choose it with {other}' if is_found else advice}"
+        yield refuse(reason, loses_data=True, subjects=[node.name])
         return
 
     if found.changed_settings:
         text = f"{node.name} last ran with {found.changed_settings[0]}, unlike its {command}"
-        yield refuse(f"{text}: {advice}", overridable=True)
+        yield refuse(f"{text}: {advice}", overridable=True, subjects=[node.name])
 
 
 def _is_newer(other: StoredData, own: StoredData, node: Node) -> bool:

@@ -97,12 +97,15 @@ def _switched(args: VersionSwitched, state: ClusterState) -> CheckResult:
 
 def unhealthy_members(state: ClusterState, exclude: set[int]) -> list[str]:
     """Describe each unhealthy or stopping member whose ID is not in `exclude`."""
-    rows = (row for row in state.rows if row.member is not None and row.member.id not in exclude)
     return [
         f"{sanitize(row.name)} is {'stopping' if is_healthy(state, row) else row.state}"
-        for row in rows
-        if is_stopping(row) or not is_healthy(state, row)
+        for row in _unhealthy_rows(state, exclude)
     ]
+
+
+def _unhealthy_rows(state: ClusterState, exclude: set[int]) -> list[EndpointRow]:
+    rows = (row for row in state.rows if row.member is not None and row.member.id not in exclude)
+    return [row for row in rows if is_stopping(row) or not is_healthy(state, row)]
 
 
 def is_healthy(state: ClusterState, row: EndpointRow) -> bool:
@@ -120,10 +123,13 @@ def is_healthy(state: ClusterState, row: EndpointRow) -> bool:
 
 def check_others_healthy(facts: Facts) -> Answers:
     state = facts.state
+    apart = set(facts.arguments(OthersHealthy).apart)
     if not state.members_known:
         yield refuse("the member list is unknown, so the members' health cannot be checked", overridable=True)
-    elif unhealthy := unhealthy_members(state, set(facts.arguments(OthersHealthy).apart)):
-        yield refuse(f"not all members are healthy: {', '.join(unhealthy)}", overridable=True)
+    elif unhealthy := unhealthy_members(state, apart):
+        members = (row.key for row in _unhealthy_rows(state, apart))
+        text = f"not all members are healthy: {', '.join(unhealthy)}"
+        yield refuse(text, overridable=True, subjects=members)
     else:
         yield allow(f"all other members are healthy: {quorum_status(state).sentence()}")
 
