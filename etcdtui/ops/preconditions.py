@@ -107,7 +107,6 @@ from etcdtui.ops.arguments.rolling import (
 from etcdtui.ops.arguments.settings import EndpointsStay, Reconfigure
 from etcdtui.ops.engine.guards import GUARDS
 from etcdtui.ops.engine.preconditions import Precondition, Repeat, Table
-from etcdtui.ops.engine.safety.starts import check_starts
 from etcdtui.ops.shared.checks.disk_space import check_database_space
 from etcdtui.ops.shared.checks.foreign_wal import ARCHIVE_WAL, check_wal_of_member
 from etcdtui.ops.shared.checks.observed import check_identity, check_settled
@@ -140,6 +139,7 @@ from etcdtui.ops.shared.nodes.remaining_steps import (
     check_election,
     check_expectations,
     check_quorum_returns,
+    check_starts,
     check_stops,
 )
 from etcdtui.ops.shared.nodes.remembered import check_remembered_commands, check_secrets

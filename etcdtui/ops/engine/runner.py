@@ -79,6 +79,7 @@ from etcdtui.ops.engine.safety.starts import require_reviewed_start
 from etcdtui.ops.engine.safety.transition import is_in_transition
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.ops.engine.waiting import CHECK_INTERVAL, WaitEnd, wait_for
+from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import has_hosts, has_member_scripts, has_pods
 from etcdtui.providers.moment import end_moment
 from etcdtui.providers.operation import Operation, StartMethod, observed_by
@@ -178,6 +179,7 @@ class _StepCommands:
 
     plan: Plan
     index: int
+    provider: Provider
     unreviewed: list[str] = field(default_factory=list)
     """The commands that the step has run although its review had others."""
     starts: list[str] = field(default_factory=list)
@@ -194,7 +196,7 @@ class _StepCommands:
             self.unreviewed += (command for command in operation.commands if command not in reviewed)
 
     def before_start(self, method: StartMethod) -> None:
-        require_reviewed_start(self.plan, self.index, method)
+        require_reviewed_start(self.plan, self.index, method, self.provider)
         self.starts.append(method.line)
 
 
@@ -834,7 +836,7 @@ class _Run:
             self.log.write(Phase.END, index, outcome=Outcome.UNKNOWN, result=result, commands=commands)
 
     def _commands_of(self, index: int) -> _StepCommands:
-        return self.commands.setdefault(index, _StepCommands(self.plan, index))
+        return self.commands.setdefault(index, _StepCommands(self.plan, index, self.context.provider))
 
     def _stopped_by(self, error: EtcdtuiError, step: Step) -> _PlanStopped:
         text = sanitize(str(error))

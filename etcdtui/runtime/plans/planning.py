@@ -34,6 +34,7 @@ from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.retry import retry_during_transition
 from etcdtui.ops.engine.safety.identity import is_same_cluster, removed_by
+from etcdtui.ops.engine.safety.starts import require_saved_starts
 from etcdtui.ops.pipeline import Situation, make_safe
 from etcdtui.ops.preconditions import all_preconditions
 from etcdtui.ops.reach import draft_plan, unlock_records
@@ -292,6 +293,7 @@ class Planning:
             raise PlanStale(f"the steps have changed since the plan was saved: {steps}", "make a new plan")
         if other := find_unreviewed(plan.steps, new_plan, state, self._session.provider):
             raise PlanStale(f"the saved plan cannot run: {other.problem}", other.advice("make a new plan"))
+        require_saved_starts(plan, new_plan)
         return replace(new_plan, mode=Mode.SAVED) if new_plan.mode is Mode.FRESH else new_plan
 
     def prompts(

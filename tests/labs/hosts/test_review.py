@@ -1,5 +1,6 @@
 """The commands in the details of a review are the commands that reach the hosts."""
 
+import json
 import re
 import shlex
 from collections import defaultdict
@@ -68,3 +69,54 @@ def test_reviewed_commands_reach_the_hosts_and_no_others_change_them(hosts, tmp_
         plan, result = compare("replace-member", "n2", diverged=True)
         (archive,) = [own.archive for own in result.step_results if own.archive]
         assert any(archive in step.call for step in plan.steps)
+
+
+def restart_with(seen, node, change):
+    """Restart a node, and call `change` once it has stopped."""
+
+    def follow(progress):
+        if (progress.step_index, progress.phase) == (0, StepPhase.DONE):
+            change()
+
+    seen.settled()
+    return seen.session.execute(seen.session.prepare("restart-node", seen.row(node)), progress=follow)
+
+
+def started_commands(seen):
+    ends = (record for record in seen.session.audit.read() if record["phase"] == "end")
+    return [command for record in ends for command in record["commands"]]
+
+
+def test_start_that_has_changed_since_the_review_waits_for_a_new_one(hosts, tmp_path):
+    LabCluster(hosts, ("unit", "systemd", "process")).up()
+    n1, _, n3 = hosts.nodes
+
+    def edit_unit(count):
+        edit = f"s|^ExecStart=.*|& --snapshot-count={count}|"
+        n1.run("sh", "-ec", f"sed -i '{edit}' /etc/systemd/system/kvstore.service; systemctl daemon-reload")
+
+    def edit_remembered_command():
+        (file,) = n3.run("sh", "-c", "ls /home/op/.local/state/etcdtui/*.json").split()
+        record = json.loads(n3.run("cat", file))
+        text = json.dumps({**record, "argv": [*record["argv"], "--snapshot-count=7777"]})
+        n3.run("sh", "-c", 'printf %s "$1" > "$2"', "sh", text, file)
+
+    with opened(hosts, tmp_path) as seen:
+        # A restart applies an edit that the console has not seen before its review.
+        seen.settled()
+        edit_unit(5555)
+        seen.done("restart-node", "n1")
+        assert started_commands(seen) == ["sudo systemctl start --no-block kvstore.service"]
+
+        for machine, change in ((n1, lambda: edit_unit(7777)), (n3, edit_remembered_command)):
+            before = started_commands(seen)
+            result = restart_with(seen, machine.name, change)
+            assert result.outcome is Outcome.FAILED, result.message
+            assert "would start with snapshot-count=7777, which was not reviewed" in result.message
+            assert not machine.run("pgrep", "-x", "etcd", check=False)
+            assert started_commands(seen) == before
+
+            result = seen.session.execute(seen.session.resume(*seen.session.interrupted()))
+            assert result.outcome is Outcome.DONE, result.message
+            assert "--snapshot-count=7777" in machine.run("pgrep", "-ax", "etcd")
+        assert "--snapshot-count=7777" in started_commands(seen)[-1]

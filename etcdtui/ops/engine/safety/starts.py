@@ -5,11 +5,11 @@ the planner did. Only the changes that the plan's own steps make are allowed.
 """
 
 import posixpath
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import cache, partial
 
-from etcdtui.errors import EtcdtuiError, GuardRefused, PlanStale
+from etcdtui.errors import EtcdtuiError, NodeError, PlanStale
 from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.base import Trait
@@ -19,9 +19,7 @@ from etcdtui.ops.arguments.members import PrepareNode
 from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
 from etcdtui.ops.arguments.settings import Reconfigure
-from etcdtui.ops.engine.answers import refuse
 from etcdtui.ops.engine.plan import Plan, Step, all_args
-from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
 from etcdtui.providers.base import Provider
 from etcdtui.providers.operation import Operation, StartMethod
 from etcdtui.suggestions import Command
@@ -113,7 +111,7 @@ def _current_start(provider: Provider, node: str) -> Operation | None:
 
 
 def with_current_starts(plan: Plan, provider: Provider, earlier: Sequence[Step] = ()) -> Plan:
-    """Record the starts as the preconditions have just read them. Stored steps show them anew.
+    """Record the starts as the preconditions have just read them. Stored steps get the current start.
 
     Args:
         earlier: the steps of the interrupted plan, if this plan resumes or undoes one.
@@ -153,25 +151,38 @@ def _notes_on_stored(step: Step, now: StartMethod, steps: Sequence[Step]) -> Ite
         yield effect(sanitize(f"current command of {step.node}: {now.line}", _MAX_LINE))
 
 
+def require_saved_starts(saved: Plan, new: Plan) -> None:
+    """Raise PlanStale if the plan that was made from a saved one starts a node in another way."""
+    starts = {step.node: step.expects.start for step in saved.steps if _starts_node(step)}
+    for step in filter(_starts_node, new.steps):
+        reviewed, now = starts.get(step.node), step.expects.start
+        if reviewed is None or now is None:
+            # Earlier releases have not saved their starts. The new plan has its own review.
+            continue
+
+        if reviewed.service or now.is_partial:
+            # A restart may be saved to apply a later edit of the unit, and root may be locked by now.
+            reviewed = replace(reviewed, settings={}, is_partial=True, cwd="")
+        if change := difference(step.node, reviewed, now, new.steps):
+            raise PlanStale(f"the saved plan cannot run: {_problem(step.node, change)}", "make a new plan")
+
+
 # -- the running plan ----------------------------------------------------------------------
 
 
-def check_starts(facts: Facts) -> Answers:
-    """Refuse before a stop if the start after it is already known to be refused. Reads nothing."""
-    if facts.moment is Moment.REVIEW:
-        return
-
-    for step in filter(_starts_node, facts.steps):
+def changed_starts(plan: Plan, steps: Iterable[Step], provider: Provider) -> Iterator[str]:
+    """Describe the starts among these steps that are already known to differ. Reads nothing."""
+    for step in filter(_starts_node, steps):
         reviewed = step.expects.start
-        operation = None if reviewed is None else _current_start(facts.provider, step.node)
+        operation = None if reviewed is None else _current_start(provider, step.node)
         if operation is None or operation.start is None:
             continue
-        if change := difference(step.node, reviewed, operation.start, facts.plan.steps):
-            yield refuse(f"{_problem(step.node, change)}: {_advice(facts.index)}")
+        if change := difference(step.node, reviewed, operation.start, plan.steps):
+            yield _problem(step.node, change)
 
 
-def require_reviewed_start(plan: Plan, index: int, now: StartMethod) -> None:
-    """Raise PlanStale or GuardRefused if a step is about to start its node in another way than reviewed."""
+def require_reviewed_start(plan: Plan, index: int, now: StartMethod, provider: Provider) -> None:
+    """Raise PlanStale or NodeError if a step is about to start its node in another way than reviewed."""
     step = plan.steps[index]
     if step.is_a(RunBootstrapStep, RestartNeighbor):
         # The first has just written the service from the profile, and the second names its unit.
@@ -180,14 +191,22 @@ def require_reviewed_start(plan: Plan, index: int, now: StartMethod) -> None:
     # A failed switch of the version runs the start that follows it.
     starts = (later for later in plan.steps[index:] if later.node == step.node and _starts_node(later))
     reviewed = next(starts, step).expects.start
+    if reviewed is None and not _describes_start(provider, step.node):
+        return
     if not (change := difference(step.node, reviewed, now, plan.steps)):
         return
 
     problem = _problem(step.node, change)
     if index == 0 and step.is_a(StartNode):
-        raise PlanStale(problem, _advice(0))
-    raise GuardRefused(problem, f"it was not started; {_advice(1)}")
+        raise PlanStale(problem, start_advice(has_begun=False))
+    raise NodeError(problem, start_advice(has_begun=True))
 
 
-def _advice(steps_done: int) -> str:
-    return f"review that start with {Command('resume')}" if steps_done else "make a new plan"
+def _describes_start(provider: Provider, node: str) -> bool:
+    """A provider from a recipe shows only a text, also if it delegates the start to a built-in one."""
+    operation = _current_start(provider, node)
+    return operation is None or operation.start is not None
+
+
+def start_advice(*, has_begun: bool) -> str:
+    return f"review that start with {Command('resume')}" if has_begun else "make a new plan"

@@ -18,6 +18,7 @@ from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
 from etcdtui.ops.engine.resume import serves_again
 from etcdtui.ops.engine.safety.expectations import differences
 from etcdtui.ops.engine.safety.identity import removed_by
+from etcdtui.ops.engine.safety.starts import changed_starts, start_advice
 from etcdtui.ops.shared.checks.quorum import quorum_after_loss
 from etcdtui.ops.shared.nodes.data_checks import data_without_leader, quorum_to_elect
 from etcdtui.ops.shared.nodes.steps import loss
@@ -95,6 +96,15 @@ def check_quorum_returns(facts: Facts) -> Answers:
     if stopped and may_vote < quorum_to_elect(state):
         text = f"the membership cannot change without a quorum: start {name_list(stopped)} first"
         yield refuse(f"{text}, with {Command('start-all')}", final=True)
+
+
+def check_starts(facts: Facts) -> Answers:
+    """Refuse before a stop if the start after it would be refused, because it is not the reviewed one."""
+    if facts.moment is Moment.REVIEW:
+        return
+
+    for problem in changed_starts(facts.plan, facts.steps, facts.provider):
+        yield refuse(f"{problem}: {start_advice(has_begun=facts.index > 0)}")
 
 
 def check_expectations(facts: Facts) -> Answers:

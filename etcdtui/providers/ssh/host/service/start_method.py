@@ -31,11 +31,14 @@ def start_method(host: Host, control: Control) -> StartMethod:
 
 
 def _of_unit(method: StartMethod, detection: Detection) -> StartMethod:
-    """Use the unit's settings and not those of its process, because a restart is there to apply an edit."""
+    """Use the unit's settings, which differ from its process after an edit that a restart applies."""
     etcd = detection.etcd
     if etcd.contained or detection.hidden_settings is not None:
         return replace(method, is_partial=True)
-    return _with_config_file(with_settings(method, etcd.next_settings), etcd)
+    if not etcd.next_settings:
+        # They are in a configuration file, or in a script that the unit runs.
+        return _with_detected_data(method, etcd)
+    return with_settings(method, etcd.next_settings)
 
 
 def _of_process(method: StartMethod, host: Host, detection: Detection) -> StartMethod:
@@ -44,15 +47,16 @@ def _of_process(method: StartMethod, host: Host, detection: Detection) -> StartM
         # The variables, the directory and the account are known only once it has run.
         return with_command(method, etcd.argv, {})
 
-    method = _with_config_file(with_command(method, etcd.argv, etcd.env, etcd.cwd), etcd)
+    method = with_command(method, etcd.argv, etcd.env, etcd.cwd)
+    if etcd.config_file:
+        method = _with_detected_data(method, etcd)
+
     # The same permission protects the link to a process's binary and its variables.
     hides_variables = detection.pid(host.configured) is not None and not etcd.binary
     uid = None if etcd.uid == -1 else etcd.uid
     return replace(method, uid=uid, is_partial=hides_variables, is_proposal=etcd.found is not None)
 
 
-def _with_config_file(method: StartMethod, etcd: DetectedService) -> StartMethod:
-    """Take the data directory from etcd's configuration file, if it has one."""
-    if etcd.config_file and etcd.data_dir.startswith("/"):
-        return replace(method, data_dir=etcd.data_dir)
-    return method
+def _with_detected_data(method: StartMethod, etcd: DetectedService) -> StartMethod:
+    """A relative path is left out, because it is resolved only if the working directory is known."""
+    return replace(method, data_dir=etcd.data_dir) if etcd.data_dir.startswith("/") else method
