@@ -100,7 +100,7 @@ class ServiceControl:
             manager = self._manager
             control = manager.command(HostAction.START)
             announce_start(start_method(self.host, control))
-            return manager.start(self._log, control.summary)
+            return manager.start(self._log, control)
 
     def stop(self, timeout: float) -> str:
         with self.host.shell.early_session():

@@ -69,9 +69,9 @@ class _Server(Manager):
     def require_data(self) -> None:
         """The server itself decides what a start without data does."""
 
-    def start(self, log: ExitLog, planned: str) -> str:
+    def start(self, log: ExitLog, control: Control) -> str:
         with unknown_if_disconnected(self.host, "the start"):
-            return self._start_server(self.command(HostAction.START).command, log)
+            return self._start_server(control.command, log)
 
     def stop(self, status: ServiceState, timeout: float) -> str:
         with unknown_if_disconnected(self.host, "the stop"):

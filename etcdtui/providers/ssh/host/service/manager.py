@@ -200,9 +200,9 @@ class Manager:
                 "if that is intended, set `unit`, `manifest` or `pid_file` in the profile",
             )
 
-    def start(self, log: ExitLog, planned: str) -> str:
-        """Start etcd. If it exits immediately, the error includes etcd's last log message."""
-        return self._launch(self.command(HostAction.START), log, self._await_start)
+    def start(self, log: ExitLog, control: Control) -> str:
+        """Run the start command. If etcd exits immediately, the error includes its last log message."""
+        return self._launch(control, log, self._await_start)
 
     def restart(self, log: ExitLog, timeout: float) -> str:
         raise NotImplementedError

@@ -54,8 +54,7 @@ class PlainProcess(Manager):
         directories = detected.cwd, posixpath.dirname(detected.log_file), posixpath.dirname(detected.pid_file)
         return (path := self._first_missing(directories)) and f"its start needs the missing directory {path}"
 
-    def start(self, log: ExitLog, planned: str) -> str:
-        control = self.command(HostAction.START)
+    def start(self, log: ExitLog, control: Control) -> str:
         before = self.host.etcd
         try:
             result = self._launch(control, log, self._await_start)
@@ -69,10 +68,6 @@ class PlainProcess(Manager):
             raise NodeError(error.message, hint, final=True) from None
 
         self._keep_secrets()
-
-        # The review lists no command for a plain process, so the runner cannot notice an edited one.
-        if planned and planned != control.summary:
-            result += f"; changed since the review: {control.summary}"
         return result
 
     def _keep_secrets(self) -> None:

@@ -142,7 +142,7 @@ class StaticPod(Manager):
         if self.host.probe(PROBE_WAIT).data != "present":
             super().require_data()
 
-    def start(self, log: ExitLog, planned: str) -> str:
+    def start(self, log: ExitLog, control: Control) -> str:
         self.host.require(HostAction.START)
         with unknown_if_disconnected(self.host, "the start"):
             return self._start_pod(log)

@@ -175,11 +175,11 @@ class Systemd(Manager):
 
         return host.shell.operation(shlex.join(command.argv), start, command)
 
-    def start(self, log: ExitLog, planned: str) -> str:
+    def start(self, log: ExitLog, control: Control) -> str:
         wait = self._await_start
         if self._may_respawn():
             wait = partial(self._await_respawn, self.host.unit_property("ExecMainPID"))
-        result = self._launch(self.command(HostAction.START), log, wait)
+        result = self._launch(control, log, wait)
         self._extend_start_timeout()
         return result
 
