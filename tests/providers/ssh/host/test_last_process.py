@@ -63,6 +63,13 @@ def test_exited_process_keeps_its_command_log_and_settings(look):
     assert (exited.env, exited.data_dir) == (running.env, "/d")
 
 
+def test_process_is_remembered_on_a_host_that_was_removed_from_a_cluster_earlier(look):
+    before = time.time() - 60
+    look(PROCESS)
+    assert look(records={host_module.RETIRED: {"retired_at": before}}).argv == ARGV
+    assert look(records={host_module.RETIRED: {"retired_at": time.time() + 60}}).argv == ()
+
+
 @pytest.mark.parametrize(
     "change",
     [

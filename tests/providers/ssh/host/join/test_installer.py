@@ -66,3 +66,18 @@ def test_binary_is_installed_and_its_upload_deleted(shell, tmp_path: Path) -> No
     path = tmp_path / "bin/etcd"
     Installer([installer.binary(str(upload), str(path))], root=False).run(shell)
     assert (path.read_text(), path.stat().st_mode & 0o777, upload.exists()) == ("binary", 0o755, False)
+
+
+@pytest.mark.parametrize("planted", ["link", "open directory"])
+def test_binary_is_not_installed_where_others_could_replace_it(shell, tmp_path: Path, planted) -> None:
+    (upload := tmp_path / "upload").write_text("binary")
+    (target := tmp_path / "target").mkdir()
+    folder = target
+    if planted == "link":
+        (folder := tmp_path / "etcd").symlink_to(target)
+    else:
+        target.chmod(0o777)
+
+    with pytest.raises(NodeError, match="is a link, or other accounts can write to it"):
+        Installer([installer.binary(str(upload), f"{folder}/etcd")], root=False).run(shell)
+    assert list(target.iterdir()) == []
