@@ -129,7 +129,9 @@ class Setup:
         if self._binaries:
             parts.append(f"copy {', '.join(self._binaries)} from {self._hosts[0].name}")
             uploads = f"{host.data_dir.home}/{TARBALL_DIR}"
-            items += (installer.binary(f"{uploads}/{sha}", path) for path, sha in self._binaries.items())
+            for path, sha in self._binaries.items():
+                items.append(installer.binary(f"{uploads}/{sha}", path, host.shell.uid))
+            items += install.folder_like(host, self._hosts[0], min(self._binaries))
         if certs and certs.missing:
             parts.append(f"create {', '.join(certs.missing)} with the owners and modes of the other hosts")
             parts += (f"sign with {key}" for key in self._signers)

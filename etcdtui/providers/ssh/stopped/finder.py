@@ -13,7 +13,7 @@ from etcdtui.providers.ssh.inventory import HostInventory
 from etcdtui.providers.ssh.stopped.copies import Wanted
 from etcdtui.providers.ssh.stopped.doubts import is_in_doubt
 from etcdtui.providers.ssh.stopped.examination import Examination, siblings_among
-from etcdtui.providers.ssh.stopped.identity import identify, may_stand_alone
+from etcdtui.providers.ssh.stopped.identity import identify, settle_standalone
 from etcdtui.providers.ssh.stopped.other_hosts import OtherHosts
 from etcdtui.tasks import parallel
 
@@ -90,8 +90,8 @@ class Finder:
 
     def _consider(self, host: EtcdHost, polled: Polled) -> None:
         self._considered.add(_etcd_key(host, polled))
-        if may_stand_alone(host, self._other_hosts(host)):
-            host.confirm()
+        with suppress(ProviderError, OutcomeUnknown):
+            settle_standalone(host, self._other_hosts(host))
 
     def _next_jobs(self, polled: Polled) -> list[Job]:
         all_hosts = self._inventory.confirmed()

@@ -31,12 +31,16 @@ def identify(host: EtcdHost, others: Collection[EtcdHost], polled: Polled) -> No
         host.rule_out()
 
 
-def may_stand_alone(host: EtcdHost, others: Collection[EtcdHost]) -> bool:
-    """Return whether a standalone etcd is the cluster, after `identify` and all searches found no other."""
-    if any(other.etcd.peer_urls for other in others):
-        return False
-    # A host that was not read may have a member of the real cluster.
-    return all(other.probed for other in others) or _has_writes(host)
+def settle_standalone(host: EtcdHost, others: Collection[EtcdHost]) -> None:
+    """Decide on a standalone etcd that is still in doubt after all searches. Raises like `identify`."""
+    if not any(other.etcd.peer_urls for other in others):
+        # A host that was not read may have a member of the real cluster.
+        if all(other.probed for other in others) or _has_writes(host):
+            host.confirm()
+    elif _may_be_other(host, others) and not host.etcd.client_urls:
+        data = inspect(host.name, _files(host))
+        if all(is_loopback(url) for _, urls in data.peers for url in urls):
+            host.rule_out(data.cluster_id)
 
 
 def _compare_with_members(host: EtcdHost, others: Collection[EtcdHost], polled: Polled) -> None:

@@ -91,6 +91,10 @@ class OtherHosts:
     ) -> bool:
         """A restored cluster has another ID, but it still has a member at a peer URL that we know."""
         _wait_for_probe(host)
+        if host.is_unconfirmed and not host.etcd.client_urls:
+            # A package's etcd on localhost says nothing about a stopped member beside it.
+            return False
+
         ports = {urlsplit(url).port for url in host.etcd.peer_urls}
         if ports and ports.isdisjoint(urlsplit(url).port for url in member.peer_urls):
             return True

@@ -33,7 +33,7 @@ directory() {
     "binary": SAFELY
     + r"""
 binary() (
-    upload=$1 part=${2:?}.part folder=${2%/*}
+    upload=$1 part=${2:?}.part folder=${2%/*} also=$3
     trap 'rm -f -- "$upload"' EXIT
     (umask 022; mkdir -p -- "$folder")
     if [ "$(readlink -f -- "$folder")" != "$folder" ] || ! ours "$folder"; then
@@ -92,9 +92,13 @@ def data_directory(path: str, user: str) -> Item:
     return ("data_directory", path, user)
 
 
-def binary(upload: str, path: str) -> Item:
-    """Move an uploaded binary into place. An existing file is not replaced."""
-    return ("binary", upload, path)
+def binary(upload: str, path: str, login: int = 0) -> Item:
+    """Move an uploaded binary into a directory of root or of `login`. An existing file is not replaced."""
+    return ("binary", upload, path, str(login))
+
+
+def hand_over(folder: str, uid: int) -> Item:
+    return ("chown", "-h", "--", str(uid), folder)
 
 
 def file(path: str, mode: int, owner: str) -> Item:

@@ -71,6 +71,16 @@ def file_like(host: EtcdHost, path: str, sibling: EtcdHost, theirs: str) -> Iter
     yield from (installer.account(owner), installer.file(path, mode & 0o644, owner))
 
 
+def folder_like(host: EtcdHost, sibling: EtcdHost, binary: str) -> Iterator[Item]:
+    """Give a binary's new directory to a process's account if the sibling's is, because of data and logs."""
+    folder = str(PurePosixPath(binary).parent)
+    uid = sibling.etcd.uid
+    if uid <= 0 or exists(host, folder):
+        return
+    if sibling.files.run(["stat", "-c", "%u", "--", folder]).text.strip() == str(uid):
+        yield installer.hand_over(folder, host.shell.uid if uid == sibling.shell.uid else uid)
+
+
 def missing_binaries(host: EtcdHost, siblings: Sequence[EtcdHost], program: str) -> dict[str, str]:
     """Return the SHA-256 of each binary to copy from the first sibling. Raises NodeError if etcd cannot be.
 

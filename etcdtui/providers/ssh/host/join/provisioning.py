@@ -1,6 +1,7 @@
 """Finds hosts without a member, provisions them like the other hosts, and decommissions or reuses them."""
 
 import contextlib
+import posixpath
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import replace
@@ -260,7 +261,7 @@ class Provisioning:
 
         Raises NodeError if the data directory is unknown.
         """
-        pattern = read(sibling)
+        pattern = _with_full_program(read(sibling), sibling.etcd.cwd)
         others = {key for key in initial_cluster if key != node.name}
         name = node.member or member_name(host.name, self.member_names(host), others)
         theirs = pattern.settings.get("name")
@@ -277,6 +278,14 @@ class Provisioning:
         if not (changes.get("data-dir") or pattern.settings.get("data-dir", "")).startswith("/"):
             raise NodeError(f"{sibling.name}: the full path of its data directory is unknown")
         return pattern, changes, name
+
+
+def _with_full_program(pattern: SettingsSource, cwd: str) -> SettingsSource:
+    """Resolve ``./etcd``, unless the settings need that working directory too. A new host has another."""
+    files = (path for name, path in pattern.settings.items() if path and name.endswith("-file"))
+    if "/" not in pattern.program or not all(path.startswith("/") for path in files):
+        return pattern
+    return replace(pattern, program=posixpath.normpath(posixpath.join(cwd, pattern.program)))
 
 
 def _is_unconfigured(host: EtcdHost) -> bool:

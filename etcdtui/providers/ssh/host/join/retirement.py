@@ -13,8 +13,15 @@ from etcdtui.providers.ssh.host.host import RETIRED
 from etcdtui.providers.ssh.host.service.managers import manager_type
 from etcdtui.providers.ssh.host.settings.sources import SettingsSource, owner
 
-_MISSING = Script(
-    EXISTS, 'end=$1; shift; for f; do ! is_absent "$f" || ! is_absent "$f.$end" || echo "$f"; done'
+# The files are all that could have defined etcd, and some never existed.
+_IS_GONE = Script(
+    EXISTS,
+    """
+program=$1 end=$2; shift 2
+case $program in /*) ! is_absent "$program" || echo yes;; esac
+for f; do is_absent "$f" && is_absent "$f.$end" || exit 0; done
+[ $# = 0 ] || echo yes
+""",
 )
 _RESTORE_FILES = Script(
     """end=$1; shift
@@ -69,11 +76,10 @@ def is_remembered(host: EtcdHost) -> bool:
         return False
 
     # A new cluster with the same URLs and token has the same ID.
-    paths = [str(path) for path in record.get("files", ())]
-    if not record.get("manifest"):
-        paths += (str(word) for word in record.get("argv", ())[:1] if str(word).startswith("/"))
-    missing = host.shell.run_privileged(script(_MISSING, str(record.get("ending")), *paths))
-    return not checked(missing, host.name).text
+    argv = () if record.get("manifest") else record.get("argv", ())
+    words = [argv[0] if argv else "", record.get("ending"), *record.get("files", ())]
+    is_gone = host.shell.run_privileged(script(_IS_GONE, *map(str, words)))
+    return not checked(is_gone, host.name).text
 
 
 def forget_setup(host: EtcdHost) -> None:
