@@ -484,6 +484,8 @@ class Host:
             if self.etcd.found is not None:
                 self._detection = replace(self._detection, etcd=replace(self.etcd, found=None))
         command = {"argv": list(argv), "log": log_file, "uid": uid, "cwd": self.etcd.cwd, **more}
+        if uid == self.etcd.uid:
+            command["groups"] = list(self.etcd.groups)
         self.keep("", {**command, **left_out_fields(self.etcd.left_out), "saved_at": time.time()})
 
     def keep(self, what: str, values: Mapping[str, Any]) -> None:
@@ -883,7 +885,7 @@ class _Detector:
     def _recorded(self, detected: DetectedService, raw: Mapping[str, Any]) -> DetectedService:
         with suppress(ValueError, KeyError, TypeError):
             argv = tuple(str(word) for word in raw["argv"])
-            log = self.configured.log_file or str(raw["log"])
+            log = self.configured.log_file or detect.log_file_of(str(raw["log"]))
             env = {str(key): str(value) for key, value in raw.get("env", {}).items()}
             cwd, supervisor = str(raw.get("cwd", "")), supervisor_named(raw.get("supervisor", ""))
             settings = read_settings(argv, env, self._read, cwd)
@@ -896,6 +898,7 @@ class _Detector:
                 settings=settings, cwd=cwd, env=env, supervisor=supervisor,
                 service=str(raw.get("service", "")), label=str(raw.get("label", "")),
                 contained=raw.get("contained") is True, left_out=tuple(map(str, raw.get("left_out", ()))),
+                groups=tuple(map(int, raw.get("groups", ()))),
                 recorded_at=float(raw.get("seen_at") or raw.get("saved_at") or 0),
             )  # fmt: skip
         return detected

@@ -55,6 +55,7 @@ class LastProcess:
             "argv": list(running.argv),
             "log": running.log_file,
             "uid": running.uid,
+            "groups": list(running.groups),
             "cwd": running.cwd,
             "env": dict(running.env),
             "pids": sorted(pids),

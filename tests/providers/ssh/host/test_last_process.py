@@ -20,6 +20,7 @@ ARGV = ("./etcd", "--name=n1", "--initial-cluster=n1=http://10.0.0.1:2380")
 PROCESS = ProbedProcess(
     pid=7,
     uid=0,
+    groups=(0, 4),
     argv=ARGV,
     exe="/tmp/etcd/etcd",
     cwd="/tmp/etcd",
@@ -60,7 +61,22 @@ def test_exited_process_keeps_its_command_log_and_settings(look):
     exited = look()
     assert exited.manager is ServiceManager.PROCESS
     assert (exited.argv, exited.cwd, exited.uid, exited.log_file) == (ARGV, "/tmp/etcd", 0, "/tmp/etcd/log")
-    assert (exited.env, exited.data_dir) == (running.env, "/d")
+    assert (exited.env, exited.data_dir, exited.groups) == (running.env, "/d", (0, 4))
+
+
+@pytest.mark.parametrize(
+    ("stored", "log"),
+    [
+        ("/dev/pts/0", ""),
+        ("/dev/pts/3 (deleted)", ""),
+        ("/dev/tty1", ""),
+        ("/var/log/etcd.log (deleted)", "/var/log/etcd.log"),
+        ("/dev/shm/etcd.log", "/dev/shm/etcd.log"),
+    ],
+)
+def test_record_of_an_earlier_release_names_no_terminal_as_the_log(look, stored, log):
+    detected = look(records={"": {"argv": list(ARGV), "log": stored, "uid": 0}})
+    assert (detected.argv, detected.log_file) == (ARGV, log)
 
 
 @pytest.mark.parametrize(

@@ -133,6 +133,8 @@ class DetectedService:
     """The flags and variables of a unit, which may have changed since etcd started. Empty if unknown."""
     uid: int = -1
     """The user ID of the process, or -1 if unknown."""
+    groups: tuple[int, ...] = ()
+    """The group IDs of a manually started process, the primary one first. Empty if unknown."""
     why: str = ""
     """The reason why detection failed, if it did."""
     cwd: str = ""
@@ -752,6 +754,16 @@ def _static(
     )  # fmt: skip
 
 
+def log_file_of(output: str) -> str:
+    """Return the file in which a process's output can continue; empty for a terminal or another device.
+
+    Args:
+        output: the target of a link in /proc. The records of earlier releases have any such target.
+    """
+    is_device = output.startswith(("/dev/", "/proc/", "/memfd:")) and not output.startswith("/dev/shm/")  # noqa: S108
+    return output.removesuffix(" (deleted)") if output.startswith("/") and not is_device else ""
+
+
 def _process(
     configured: ServiceSettings, process: ProbedProcess | None, known: DetectedService, read: ReadFile
 ) -> DetectedService:
@@ -760,13 +772,15 @@ def _process(
     settings = read_settings(argv, env, read, cwd) or dict(known.settings)
     if process is not None:
         settings = process.on_host(settings)
-    out = process.out if process and process.out.startswith("/") and process.out != "/dev/null" else ""
+    # Without root, the output of another account's process is hidden, like its binary.
+    out = log_file_of(process.out) if process and (process.exe or process.out) else known.log_file
     uid = known.uid if configured.command_uid is None else configured.command_uid
+    groups = known.groups if uid == known.uid else ()
     return DetectedService(
         manager=ServiceManager.PROCESS, pid_file=configured.pid_file, argv=configured.command or argv,
-        log_file=configured.log_file or out or known.log_file,
+        log_file=configured.log_file or out,
         binary=process.exe if process else known.binary,
-        settings=settings, uid=process.uid if process else uid,
+        settings=settings, uid=process.uid if process else uid, groups=process.groups if process else groups,
         cwd=cwd, env=env, contained=process.contained if process else known.contained,
         found=None if process else known.found, left_out=() if process else known.left_out,
     )  # fmt: skip

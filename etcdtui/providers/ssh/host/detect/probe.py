@@ -80,6 +80,8 @@ class ProbedProcess:
     state: str = ""
     """The state from /proc, for example ``S (sleeping)`` or ``T (stopped)``."""
     uid: int = -1
+    groups: tuple[int, ...] = ()
+    """The IDs of the primary group, and then of the supplementary groups."""
     ppid: int = -1
     cgroup: str = ""
     in_systemd_tree: bool = False
@@ -87,7 +89,7 @@ class ProbedProcess:
     env: dict[str, str] = field(default_factory=dict)
     exe: str = ""
     out: str = ""
-    """The target of standard output, if it could be read."""
+    """The regular file that gets its standard error, or else its standard output, if that could be read."""
     main: int = 0
     """The main PID of the process's unit, if probed."""
     cwd: str = ""
@@ -261,7 +263,9 @@ def stopped_manifest(path: str) -> str:
 
 _ETCD_UNIT_NAME = re.compile(r"etcd(2|-member|-server)?(@.*)?\.service")
 """Unit names that are assumed to run etcd, regardless of their ExecStart."""
-_PROCESS_LINE = re.compile(r"/proc/(\d+)/(?:status:(Name|State|Uid|PPid):\t|(cgroup|cmdline):)(.*)")
+_PROCESS_LINE = re.compile(
+    r"/proc/(\d+)/(?:status:(Name|State|Uid|Gid|Groups|PPid):\t|(cgroup|cmdline):)(.*)"
+)
 """A line of probe output about a process: a status field, an argument or a cgroup (the last one wins)."""
 
 
@@ -387,6 +391,10 @@ def _set_property(process: ProbedProcess, word: str, rest: str) -> None:
     elif word == "Uid":
         real = rest.split("\t")[0]
         process.uid = int(real) if real.isdecimal() else -1
+    elif word in ("Gid", "Groups"):
+        # The kernel lists Gid first, with the real ID before three others.
+        numbers = rest.split()[:1] if word == "Gid" else rest.split()
+        process.groups += tuple(int(number) for number in numbers if number.isdecimal())
     elif word == "PPid":
         process.ppid = int(rest) if rest.isdecimal() else -1
     elif word == "cgroup":

@@ -26,7 +26,7 @@ done
 if [ -n "$about" ]; then
     # The state comes last. A process that exits meanwhile, such as `etcd --version`, loses its arguments.
     arguments $commands
-    grep -aE '^(Name|State|Uid|PPid):|^[0-9]+:[[:print:]]*$' $about /proc/1/cgroup 2>/dev/null
+    grep -aE '^(Name|State|Uid|Gid|Groups|PPid):|^[0-9]+:[[:print:]]*$' $about /proc/1/cgroup 2>/dev/null
 fi
 if [ -n "$unit" ]; then
     # shellcheck disable=SC2086

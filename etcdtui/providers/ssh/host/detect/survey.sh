@@ -59,7 +59,10 @@ for p in $processes; do
     tr '\n\0' '\1\n' 2>/dev/null < "/proc/$p/environ" |
         sed -nE 's/^(ETCD_|GO[A-Z]+=|(HTTPS?|NO)_PROXY=|(https?|no)_proxy=|SUPERVISOR_(GROUP|PROCESS)_NAME=)/env &/p'
     line exe "$(readlink "/proc/$p/exe" 2>/dev/null)"
-    line out "$(readlink "/proc/$p/fd/1" 2>/dev/null)"
+    # etcd logs to stderr. A terminal, a pipe or a socket is no log file.
+    for stream in "/proc/$p/fd/2" "/proc/$p/fd/1"; do
+        [ ! -f "$stream" ] || { line out "$(readlink "$stream" 2>/dev/null)"; break; }
+    done
     line cwd "$(readlink "/proc/$p/cwd" 2>/dev/null)"
     # In a container, paths refer to its image.
     if [ ! "/proc/$p/root" -ef / ] && [ -d "/proc/$p/root" ]; then
