@@ -30,6 +30,7 @@ SOURCES: Mapping[str, Work] = {
     "ssh.host.releases.unpacking": Work.UNPACK,
     "ssh.host.service": Work.CONTROL,
     "ssh.host.service.log": Work.WATCH,
+    "ssh.host.service.process_log": Work.WATCH,
     "ssh.host.settings": Work.FILES,
     "ssh.host.tls": Work.FILES,
     "ssh.host.writer": Work.FILES,

@@ -11,6 +11,7 @@ from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.commands.shell import SAFELY, checked
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, Found, ServiceManager
 from etcdtui.providers.ssh.host.host import Host
+from etcdtui.providers.ssh.host.service.process_log import spare_log
 from etcdtui.providers.ssh.stopped.copies import FoundCopy
 from etcdtui.providers.ssh.stopped.drafts import StartDraft, default_draft, missing_fact, own_drafts
 from etcdtui.providers.ssh.stopped.traces import Traces
@@ -66,8 +67,8 @@ def propose(host: Host, copy: FoundCopy, found: Found, around: ProposalFacts) ->
 
     log_file = host.configured.log_file or _writable_log([files[path] for path in logs], copy.wal.owner)
     found = replace(found, has_log=bool(log_file), is_last_used=bool(own))
-    # etcd's account can always write to its data directory.
-    service = replace(without_command(copy, found), log_file=log_file or f"{copy.path}/etcd.log")
+    service = without_command(copy, found)
+    service = replace(service, log_file=log_file or spare_log(service))
 
     problems = [_problem(draft, copy, around, files) for draft in drafts]
     if all(problems):

@@ -1,4 +1,4 @@
-"""Reads a unit's journal.
+"""Reads etcd's entries in the journal.
 
 etcd up to 3.4 sends only the text of a message to the journal, and its level and package as fields. Such a
 journal is read as JSON, and each entry becomes the line that etcd would have written to a file.
@@ -29,6 +29,8 @@ _JSON_HEADER = re.compile(r"journal as JSON, zone ([+-](?:0\d|1[0-4])[0-5]\d)")
 _LEVELS = {"0": "C", "1": "C", "2": "C", "3": "E", "4": "W", "5": "N", "6": "I", "7": "D"}
 
 _UNIT_LINES = 80
+JOURNAL_BEGINS = "-- journal --"
+"""The line between a log file and the journal, in the output of a command that prints both."""
 
 
 class UnitRun(NamedTuple):

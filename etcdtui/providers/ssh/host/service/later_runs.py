@@ -11,11 +11,11 @@ from etcdtui.providers.offline.data_dir import DataDamaged, ShellFiles, StoredDa
 from etcdtui.providers.parts.hosts import LaterRuns
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+from etcdtui.providers.ssh.host.service.process_log import log_command
 
 _TIMEOUT = 30.0
-_STARTS = Script(
-    '[ ! -f "$1" ] || tail -n 200000 -- "$1" | grep -aE -- "$2" | tail -n 500', needs="grep tail"
-)
+_SEARCHED_LINES = 200_000
+_STARTS = Script('pattern=$1; shift; "$@" | grep -aE -- "$pattern" | tail -n 500', needs="grep tail")
 _NEWER = Script(script_file(__name__, "later_runs.sh"))
 _URLS = ("listen-client-urls", "listen-peer-urls", "advertise-client-urls", "initial-advertise-peer-urls")
 
@@ -36,7 +36,8 @@ def read_traces(host: EtcdHost) -> LaterRuns:
 
 def _last_start(host: EtcdHost) -> Start:
     """Several etcds can share a log."""
-    output = host.files.run(script(_STARTS, host.etcd.log_file, RELEVANT_LINES), timeout=_TIMEOUT).text
+    search = script(_STARTS, RELEVANT_LINES, *log_command(host, _SEARCHED_LINES))
+    output = host.files.run(search, timeout=_TIMEOUT).text
     name = host.etcd.member_name or "default"
     starts = [start for start in read_starts(output.splitlines()) if start.settings.get("name") == name]
     return starts[-1] if starts else Start()

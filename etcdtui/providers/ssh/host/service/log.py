@@ -89,9 +89,13 @@ class HostLog:
         host = self.host
         root = self._manager.reads_log_as_root() and host.shell.has_passwordless_root()
         if not (noise := self._noise):
-            yield from self._manager.plain_lines(
-                host.shell.lines(self._manager.log_tail(lines, follow=True), stop, root=root)
-            )
+            is_empty = True
+            output = host.shell.lines(self._manager.log_tail(lines, follow=True), stop, root=root)
+            for line in self._manager.plain_lines(output):
+                is_empty = False
+                yield line
+            if is_empty and not stop():
+                self._manager.require_log_access()
             return
         yield from self.tail(lines) if lines else ()
         # grep would hold back lines until its buffer is full.

@@ -3,7 +3,8 @@
 import posixpath
 import shlex
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from itertools import takewhile
 from typing import Any
 
 from etcdtui.debug_log import suppress
@@ -23,6 +24,7 @@ from etcdtui.providers.ssh.host.detect.shell_command import is_server, switched_
 from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
+from etcdtui.providers.ssh.host.service.journal import JOURNAL_BEGINS, journal_lines
 from etcdtui.providers.ssh.host.service.manager import (
     EXIT_WINDOW,
     SUPERVISOR_TIMEOUT,
@@ -33,6 +35,7 @@ from etcdtui.providers.ssh.host.service.manager import (
     NextStart,
     ServiceState,
 )
+from etcdtui.providers.ssh.host.service.process_log import log_command
 from etcdtui.providers.ssh.host.settings.source import COMMAND_LINE, SettingsSource, command_of
 from etcdtui.suggestions import Option
 
@@ -96,6 +99,28 @@ class PlainProcess(Manager):
 
     def _needs_record(self) -> bool:
         return True
+
+    def log_tail(self, lines: int, *, follow: bool = False) -> list[str]:
+        return log_command(self.host, lines, follow=follow)
+
+    def log_since(self, moment: str) -> list[str] | None:
+        return log_command(self.host, since=moment)
+
+    def plain_lines(self, lines: Iterable[str]) -> Iterable[str]:
+        remaining = iter(lines)
+        yield from takewhile(lambda line: line != JOURNAL_BEGINS, remaining)
+        yield from journal_lines(remaining)
+
+    def require_log_access(self) -> None:
+        host = self.host
+        if host.etcd.log_file:
+            return
+        if not host.etcd.binary:
+            raise NodeError(f"{host.name}: the path of its log is unknown", "set `log_file` in the profile")
+        raise NodeError(
+            f"{host.name}: etcd's output goes to no file, but to a terminal, a pipe or /dev/null",
+            "read it there, or set `log_file` in the profile; a start by etcdtui logs to a file",
+        )
 
     def log_advice(self) -> str:
         found = self.host.etcd.found

@@ -11,11 +11,11 @@ from etcdtui.model.settings.effective import split_urls
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.host.detect.unit import shown_commands
 from etcdtui.providers.ssh.host.host import Host
+from etcdtui.providers.ssh.host.service.journal import JOURNAL_BEGINS
 from etcdtui.providers.ssh.host.service.manager import Manager
 from etcdtui.providers.ssh.host.service.systemd import Systemd
 
 _WITH_FILE = Script(script_file(__name__, "unit_log_file.sh"), needs="awk date tail", optional="journalctl")
-_JOURNAL_BEGINS = "-- journal --"
 _FILE_MODES = ("append", "file", "truncate")
 _STREAMS = ("/dev/null", "/dev/stdout", "/dev/stderr")
 _REDIRECTION = re.compile(r""">\s*["']?(/[^\s"';&|]+)""")
@@ -68,7 +68,7 @@ class UnitWithLogFile(Systemd):
 
     def _with_file(self, lines: int, journal: list[str]) -> list[str]:
         unit = self.host.etcd.unit
-        return script(_WITH_FILE, _find_file(self.host), str(lines), _JOURNAL_BEGINS, unit, *journal)
+        return script(_WITH_FILE, _find_file(self.host), str(lines), JOURNAL_BEGINS, unit, *journal)
 
     def log_tail(self, lines: int, *, follow: bool = False) -> list[str]:
         if follow:
@@ -86,12 +86,12 @@ class UnitWithLogFile(Systemd):
 
     def plain_lines(self, lines: Iterable[str]) -> Iterator[str]:
         remaining = iter(lines)
-        yield from takewhile(lambda line: line != _JOURNAL_BEGINS, remaining)
+        yield from takewhile(lambda line: line != JOURNAL_BEGINS, remaining)
         yield from super().plain_lines(remaining)
 
     def dated_lines(self, lines: Iterable[str]) -> Iterator[str]:
         remaining = iter(lines)
-        yield from takewhile(lambda line: line != _JOURNAL_BEGINS, remaining)
+        yield from takewhile(lambda line: line != JOURNAL_BEGINS, remaining)
         yield from super().dated_lines(remaining)
 
     def log_advice(self) -> str:
