@@ -40,7 +40,8 @@ while it is unchanged. ``prune_made PATH`` deletes the list next to PATH if none
 BECOME = Script(
     r"""
 become() {
-    for as in "setpriv --reuid=$1 --regid=$2 --clear-groups --" "nsenter -F -S $1 -G $2 --"; do
+    local others="${3:+--groups=$3}"
+    for as in "setpriv --reuid=$1 --regid=$2 ${others:---clear-groups} --" "nsenter -F -S $1 -G $2 --"; do
         [ "$($as id -u 2>/dev/null)" != "${1:?}" ] || return 0
     done
     as=false
@@ -51,9 +52,10 @@ become() {
     needs="id",
     optional="setpriv nsenter",
 )
-"""``become UID GID`` sets ``as`` to a command prefix that switches from root to that account.
+"""``become UID GID [GROUPS]`` sets ``as`` to a command prefix that switches from root to that account.
 
-The setpriv of BusyBox cannot do that, but its nsenter can. Both keep the process ID.
+The setpriv of BusyBox cannot do that, but its nsenter can. Both keep the process ID. Only setpriv sets the
+supplementary GROUPS, which are separated by commas.
 """
 
 LIKE = Script(

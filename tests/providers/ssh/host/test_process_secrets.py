@@ -5,6 +5,7 @@ from unittest import mock
 
 import pytest
 
+from etcdtui.config.remote import SshHost
 from etcdtui.errors import UsageError
 from etcdtui.ops.engine.plan_migration import interrupted_plan
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
@@ -24,7 +25,7 @@ def control(tmp_path):
     binary.chmod(0o755)
     argv = (str(binary), f"--discovery-password={SECRET}")
     etcd = DetectedService(argv=argv, env={"ETCD_S3_SK": SECRET}, log_file=str(tmp_path / "log"))
-    return _start_process(mock.Mock(etcd=etcd))
+    return _start_process(mock.Mock(etcd=etcd, configured=SshHost()))
 
 
 def test_secrets_reach_the_process_only_on_stdin(control, tmp_path):

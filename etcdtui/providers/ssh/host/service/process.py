@@ -4,6 +4,7 @@ import posixpath
 import shlex
 import time
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from itertools import takewhile
 from typing import Any
 
@@ -15,9 +16,10 @@ from etcdtui.model.settings.environment import of_environment
 from etcdtui.model.settings.secret_values import masked_line, public_command
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.text import sanitize
-from etcdtui.providers.script import Script, script, script_file
+from etcdtui.providers.preludes import EXISTS
+from etcdtui.providers.script import NAMED_INPUTS, Script, named, script, script_file
 from etcdtui.providers.settings.node_files import FileEdit
-from etcdtui.providers.ssh.connection.commands.shell import HostCommand
+from etcdtui.providers.ssh.connection.commands.shell import SAFELY, HostCommand
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
 from etcdtui.providers.ssh.host.detect.shell_command import is_server, switched_account, unwrap_command
@@ -35,11 +37,17 @@ from etcdtui.providers.ssh.host.service.manager import (
     NextStart,
     ServiceState,
 )
-from etcdtui.providers.ssh.host.service.process_log import log_command
+from etcdtui.providers.ssh.host.service.process_log import log_command, spare_log
 from etcdtui.providers.ssh.host.settings.source import COMMAND_LINE, SettingsSource, command_of
 from etcdtui.suggestions import Option
 
-_SPAWN = Script(script_file(__name__, "process_spawn.sh"), needs="cat nohup tr")
+_ACCOUNT = Script(
+    SAFELY, script_file(__name__, "process_account.sh"), needs="env grep id tr", optional="getent su"
+)
+_SPAWN = Script(
+    EXISTS, _ACCOUNT, NAMED_INPUTS, script_file(__name__, "process_spawn.sh"), needs="dirname readlink tee"
+)
+_LAUNCH = Script(script_file(__name__, "process_launch.sh"), needs="cat dirname mkdir nohup tr")
 # etcd logs to stderr, which docker and podman output separately from stdout.
 _WITH_STDERR = Script('exec "$@" 2>&1')
 
@@ -53,9 +61,14 @@ class PlainProcess(Manager):
         return self._signal(action, pid, root=_runs_as_other_user(self.host))
 
     def start_obstacle(self) -> str:
-        detected = self.host.etcd
-        directories = detected.cwd, posixpath.dirname(detected.log_file), posixpath.dirname(detected.pid_file)
-        return (path := self._first_missing(directories)) and f"its start needs the missing directory {path}"
+        check = _start_check(self.host)
+        if check.root and not self.host.shell.has_passwordless_root():
+            # Either a review has not asked for the sudo password yet, or the stop is impossible too.
+            missing = self._first_missing((self.host.etcd.cwd, posixpath.dirname(self.host.etcd.pid_file)))
+            return missing and f"its start needs the missing directory {missing}"
+
+        result = check.call()
+        return (result.last_error or f"its check exits with {result.code}") if result.code else ""
 
     def start(self, log: ExitLog, planned: str) -> str:
         control = self.command(HostAction.START)
@@ -231,19 +244,62 @@ def _start_process(host: Host) -> Control:
     detected = host.etcd
     if not detected.argv:
         raise unknown_command(host)
+
     etcd_argv = _full_argv(detected)
     variables = [f"{key}={value}" for key, value in detected.env.items()]
-    argv = script(_SPAWN, detected.log_file, detected.pid_file, detected.cwd)
     # Every account can read arguments, and sudo logs them. The braces keep a truncated line from running.
     stdin = f"{{ set -- {shlex.join([*variables, '--', *etcd_argv])}; }}".encode("utf-8", "surrogateescape")
+    check = _start_check(host)
+    command = replace(check, argv=[*check.argv, *script(_LAUNCH)], stdin=stdin)
+
     prose = f"start `{masked_line(etcd_argv, detected.env)}`"
     if detected.cwd and not (detected.data_dir.startswith("/") and etcd_argv[0].startswith("/")):
         prose += f" in {detected.cwd}"
-    if root := _runs_as_other_user(host):
-        argv = ["sudo", "-u", f"#{detected.uid}", "--", *argv]
+    if command.root:
         prose += f" as UID {detected.uid}"
-    prose += f", with its output in {detected.log_file or '/dev/null'}"
-    return Control(HostCommand(host.shell, argv, root, stdin=stdin), prose)
+    log, spare = _next_logs(host)
+    prose += f", with its output in {log}"
+    if spare:
+        prose += f" (if that is not writable, in {spare})"
+    return Control(command, prose)
+
+
+def _start_check(host: Host) -> HostCommand:
+    """Return the command that does everything before the start of etcd, and changes nothing."""
+    detected = host.etcd
+    log, spare = _next_logs(host)
+    inputs = named(
+        uid=str(detected.uid) if _leaves_root(host) else "",
+        gids=",".join(map(str, detected.groups)),
+        folder=detected.cwd,
+        log=log,
+        spare_log=spare,
+        is_log_given="1" if host.configured.log_file else "",
+        pidfile=detected.pid_file,
+    )
+    return HostCommand(host.shell, script(_SPAWN, *inputs), _starts_through_root(host))
+
+
+def _next_logs(host: Host) -> tuple[str, str]:
+    """Return the file for the output of the next start, and the one to use instead, if any.
+
+    Root may have opened the log for a process whose own account cannot. etcdtui does not repeat that, because
+    the account has chosen the path.
+    """
+    spare = spare_log(host.etcd)
+    log = host.etcd.log_file or spare or "/dev/null"
+    return log, spare if _leaves_root(host) and spare != log else ""
+
+
+def _starts_through_root(host: Host) -> bool:
+    """A `command` in the profile may switch the account itself, for example with ``sudo -u``."""
+    configured = host.configured
+    switches_itself = configured.command_uid is None and bool(switched_account(configured.command))
+    return _runs_as_other_user(host) and not switches_itself
+
+
+def _leaves_root(host: Host) -> bool:
+    return _starts_through_root(host) and host.etcd.uid != 0
 
 
 def _runs_as_other_user(host: Host) -> bool:
