@@ -3,6 +3,7 @@
 import os
 import re
 import shlex
+import shutil
 from collections.abc import Iterable
 from concurrent.futures import Future
 from dataclasses import replace
@@ -66,7 +67,7 @@ class HopResolver:
         caller = sudo_caller() if profile.this_host else None
         # With `sudo etcdtui --this-host`, the keys for the other hosts are usually the caller's.
         self._caller = caller if caller and not _has_own_login(profile) else None
-        self._run_as = ("sudo", "-n", "-H", "-u", self._caller.pw_name, "--") if self._caller else ()
+        self._run_as = _as_account(self._caller.pw_name) if self._caller else ()
         self._account = (self._caller.pw_name, self._caller.pw_dir) if self._caller else account()
         self._hint = _SUDO_HINT.format(home=self._account[1]) if caller else ""
         self.warnings = frozenset[str]()
@@ -332,6 +333,12 @@ class HopResolver:
             "ForkAfterAuthentication": options.is_on("forkafterauthentication") and "no",
         }
         return (*(f"-o{name}={value}" for name, value in overrides.items() if value), *options.arguments)
+
+
+def _as_account(name: str) -> tuple[str, ...]:
+    """Return the prefix with which root runs a command as an account. run0 sets SUDO_USER without sudo."""
+    switch = ("sudo", "-n", "-H") if shutil.which("sudo") else ("runuser",)
+    return (*switch, "-u", name, "--")
 
 
 def _has_own_login(profile: SshProfile) -> bool:

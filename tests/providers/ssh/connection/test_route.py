@@ -11,7 +11,7 @@ import pytest
 from etcdtui.config.remote import SshHost, SshProfile
 from etcdtui.errors import ConfigError, UsageError
 from etcdtui.providers.ssh.connection.hop import HostSpec, parse_host
-from etcdtui.providers.ssh.connection.route import HopResolver
+from etcdtui.providers.ssh.connection.route import HopResolver, _as_account
 from tests.support.timeouts import scaled_timeout
 from tests.support.tools import missing
 
@@ -342,3 +342,16 @@ def test_inherited_proxy_command_leads_to_the_new_host(tmp_path, command, expect
     route = HopResolver(SshProfile(name="p", hosts=("seed",), ssh_config=tmp_path / "config"))
     hops = route.hops("n2", SshHost(address="10.0.0.2", like="seed"))
     assert [(hop.host, hop.proxy_command) for hop in hops] == expected
+
+
+@pytest.mark.skipif(os.geteuid() != 0, reason="needs root")
+def test_root_runs_a_command_as_the_caller_without_sudo(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (tmp_path / "runuser").symlink_to(shutil.which("runuser") or pytest.skip("runuser is not installed"))
+    monkeypatch.setenv("PATH", str(tmp_path))
+    argv = [*_as_account("daemon"), "/bin/sh", "-c", "/usr/bin/id -un; echo $HOME"]
+    assert subprocess.check_output(argv, text=True).split() == ["daemon", pwd.getpwnam("daemon").pw_dir]
+
+    (tmp_path / "sudo").touch(mode=0o755)
+    assert _as_account("daemon") == ("sudo", "-n", "-H", "-u", "daemon", "--")
