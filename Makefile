@@ -124,7 +124,7 @@ test-examples: $(DEV) tools compiled lab-hosts
 test-matrix: $(DEV) tools lab-hosts lab-kube
 	$(BIN)/python -m pytest --matrix -rP tests/labs/hosts/test_bootstrap_matrix.py tests/labs/kube/test_bootstrap_matrix.py
 
-## Run commands and faults on thirteen kinds of installation. Needs root.
+## Run commands and faults on fifteen kinds of installation. Needs root.
 # etcd 3.3 needs micromamba. One cluster, or selected cells: make installations CELLS="c07 and (restore or lost_data)"
 installations: $(DEV) tools compiled lab-hosts
 	$(BIN)/python -m tests.labs.hosts.installations.releases

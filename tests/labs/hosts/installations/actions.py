@@ -87,9 +87,10 @@ def recover(site: Site) -> None:
     for name in others:
         site.machines[name].run("sh", "-c", LOSE_DATA)
     if not others:
-        site.judge.etcdctl(
-            "member", "add", "n1", f"--peer-urls={site.cluster.url(site.cluster.lab['n1'], 2380)}"
-        )
+        # On localhost, only the port tells the mistaken member from the real one.
+        port = 2390 if site.installation.hosts == "localhost" else 2380
+        url = site.cluster.url(site.cluster.lab["n1"], port)
+        site.judge.etcdctl("member", "add", "n1", f"--peer-urls={url}")
 
     line = "etcdtui recover-quorum prod"
     if site.installation.security == "password" and site.installation.generation == "3.5 or newer":

@@ -32,12 +32,14 @@ WAL = {"inside": f"{DATA}/wal", "mount": f"{WAL_DISK}/etcd"}
 LOSE_DATA = f"rm -rf {DATA} {WAL_DISK}/*"
 PASSWORD = "etcd-secret"
 _JUDGE_FILES = "/root/judge"
+_PACKAGE = "/usr/bin/etcd /usr/bin/etcdctl /usr/bin/etcdutl /lib/systemd/system/etcd.service"
 _REMOVE = f"""
 umount -l {WAL_DISK}
 rm -rf /etc/etcd /tmp/etcd /var/log/etcd /usr/local/bin/etcd* /var/lib/etdc* /var/lib/etcd/.[!.]* {WAL_DISK} \
-    /root/.local {_JUDGE_FILES}
+    /root/.local {_JUDGE_FILES} {_PACKAGE}
+systemctl daemon-reload
 """
-_PACKAGE = "/usr/bin/etcd /usr/bin/etcdctl /usr/bin/etcdutl /lib/systemd/system/etcd.service"
+_AS_ETCD = "setpriv --reuid=etcd --regid=etcd --init-groups"
 
 
 @contextlib.contextmanager
@@ -65,6 +67,9 @@ def remove_all(lab: Lab) -> None:
 class InstalledCluster(LayoutCluster):
     """`up` builds it. etcdctl runs on the jump host."""
 
+    START_UNIT = "systemctl enable -q etcd; systemctl reset-failed etcd; systemctl start --no-block etcd"
+    data = DATA
+
     def __init__(self, lab: Lab, installation: Installation) -> None:
         self.installation = installation
         self.release = release_folder(installation.version)
@@ -78,7 +83,12 @@ class InstalledCluster(LayoutCluster):
 
     @property
     def is_unit(self) -> bool:
-        return self.installation.service != "by-hand"
+        return self.installation.service not in ("by-hand", "terminal")
+
+    @property
+    def client_host(self) -> Machine:
+        """The machine from which the members' client URLs are reachable."""
+        return self.lab.jump
 
     @property
     def folder(self) -> str:
@@ -89,7 +99,7 @@ class InstalledCluster(LayoutCluster):
     def account(self) -> str:
         """The account that runs etcd. systemd reads flags and variables for it, but not a YAML file."""
         needs_root = (self.installation.config, self.installation.readers) == ("yaml", "root")
-        return "root" if needs_root or not self.is_unit else "etcd"
+        return "root" if needs_root or self.installation.service == "by-hand" else "etcd"
 
     @property
     def config_file(self) -> str:
@@ -105,7 +115,12 @@ class InstalledCluster(LayoutCluster):
 
         if self.is_unit:
             files[UNIT] = self._unit(command)
-            start = "systemctl enable -q etcd; systemctl reset-failed etcd; systemctl start --no-block etcd"
+            start = self.START_UNIT
+        elif self.installation.service == "terminal":
+            # `script` is the terminal of a root shell in /root, which etcd's account cannot enter.
+            files[START_SCRIPT] = f"exec {_AS_ETCD} {command}\n"
+            terminal = f"script -qc 'exec sh {START_SCRIPT}' /dev/null >/dev/null 2>&1 </dev/null"
+            start = f"cd /root; env -i PATH=$PATH HOME=/root GOMAXPROCS=1 setsid -f {terminal}"
         else:
             variables = f"set -a; . {VARIABLES}\n" if config == "env-file" else ""
             files[START_SCRIPT] = f"{variables}setsid nohup {command} >>etcd.log 2>&1 </dev/null &\n"
@@ -245,9 +260,9 @@ class InstalledCluster(LayoutCluster):
         self.has_login = True
 
     def etcdctl(self, machine: Machine, *args: str) -> str:
-        return self.etcdctl_from_jump([self.client_url(machine)], *args)
+        return self.run_etcdctl([self.client_url(machine)], *args)
 
-    def etcdctl_from_jump(self, urls: Sequence[str], *args: str) -> str:
+    def run_etcdctl(self, urls: Sequence[str], *args: str) -> str:
         flags = [f"--user=root:{PASSWORD}"] if self.has_login else []
         if self.installation.security == "certs":
             flags += [
@@ -255,15 +270,14 @@ class InstalledCluster(LayoutCluster):
                 f"--cert={_JUDGE_FILES}/cert",
                 f"--key={_JUDGE_FILES}/key",
             ]
-        return super().etcdctl_from_jump(urls, *flags, *args)
+        return self.etcdctl_from_jump(urls, *flags, *args)
 
     def metric(self, name: str, metric: str) -> float:
-        """Read a member's metric with this machine's curl, from the jump host."""
-        jump = self.lab.jump
-        files = f"/proc/{jump.init()}/root{_JUDGE_FILES}"
+        """Read a member's metric with this machine's curl."""
+        files = f"/proc/{self.lab.jump.init()}/root{_JUDGE_FILES}"
         tls = ("--cacert", f"{files}/ca", "--cert", f"{files}/cert", "--key", f"{files}/key")
         text = sh(
-            *jump.from_here(
+            *self.client_host.from_here(
                 "curl", "-sS", "--noproxy", "*", *tls, f"{self.client_url(self.lab[name])}/metrics"
             )
         )
@@ -282,5 +296,8 @@ class InstalledCluster(LayoutCluster):
         """Stop etcd as its operator would without etcdtui."""
         for name in names:
             command = ("systemctl", "stop", "etcd") if self.is_unit else ("pkill", "-x", "etcd")
+            if self.installation.service == "terminal":
+                # Close the terminal, unless etcdtui has started this etcd.
+                command = ("sh", "-c", "pkill -9 -x script || pkill -x etcd")
             self.lab[name].run(*command, check=False, timeout=200)
             wait_until(lambda name=name: not self.pid(name), f"etcd on {name} exits", 60, 0.1)

@@ -33,7 +33,7 @@ class Hosts:
         return CompletedProcess(args, DONE)
 
     def sh(self, node: str, command: str, check: bool = True) -> None:
-        command = command.replace(BINARY, f"{self._cluster.folder}/etcd")
+        command = command.replace(BINARY, f"{self._cluster.folder}/etcd").replace(DATA, self._cluster.data)
         self._cluster.lab[node].run("sh", "-c", command, check=check)
 
     def set_setting(self, node: str, flag: str, value: object) -> None:

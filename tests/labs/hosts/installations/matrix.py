@@ -1,4 +1,4 @@
-"""Thirteen installations, in which each pair of values occurs at least once."""
+"""Thirteen installations in which each pair of values occurs at least once, and the two plainest ones."""
 
 from dataclasses import dataclass
 
@@ -31,6 +31,10 @@ c11   3.6      3     log-file  flags     root     none      sudo-password  loopb
 c12   3.6      3     by-hand   flags     all      password  sudo           one       addresses  default
 c13   3.7      5     log-file  env-file  all      certs     root           two       names      inside
 """
+PLAINEST = """\
+c14   3.6      3     terminal  flags     all      none      root           one       addresses  default
+c15   3.4      1     package   env-file  all      none      sudo           default   localhost  default
+"""
 
 
 @dataclass(frozen=True)
@@ -39,7 +43,9 @@ class Installation:
     version: str
     size: int
     service: str
-    """A unit that logs to the journal, a unit with a log file, or a process that was started manually."""
+    """A unit that logs to the journal, a unit with a log file, a process that was started with nohup, one in
+    the foreground of a terminal, or Debian's package.
+    """
     config: str
     readers: str
     """The read permissions of the configuration."""
@@ -47,7 +53,7 @@ class Installation:
     login: str
     """The operator's way to become root on the hosts."""
     urls: str
-    """The advertised client URLs: one, two ports, or one beside a loopback address."""
+    """The advertised client URLs: one, two ports, one beside a loopback address, or etcd's default."""
     hosts: str
     """The form of the hosts' names in the advertised URLs."""
     wal: str
@@ -63,4 +69,5 @@ def _parse(row: str) -> Installation:
     return Installation(name, version, int(size), *others)
 
 
-INSTALLATIONS = tuple(map(_parse, TABLE.splitlines()[1:]))
+PAIRWISE = tuple(map(_parse, TABLE.splitlines()[1:]))
+INSTALLATIONS = (*PAIRWISE, *map(_parse, PLAINEST.splitlines()))

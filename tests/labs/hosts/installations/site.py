@@ -9,6 +9,7 @@ from tests.faults.layout import PKI
 from tests.labs.hosts.bare import inner
 from tests.labs.hosts.installations.cluster import PASSWORD, InstalledCluster
 from tests.labs.hosts.installations.matrix import Installation
+from tests.labs.hosts.installations.package import PackageCluster
 from tests.labs.hosts.lab import Lab
 
 TARGET = "n3"
@@ -21,10 +22,11 @@ class Site:
 
     def __init__(self, lab: Lab, installation: Installation, root: Path) -> None:
         self.installation = installation
-        self.cluster = InstalledCluster(lab, installation)
+        kind = PackageCluster if installation.service == "package" else InstalledCluster
+        self.cluster = kind(lab, installation)
         self.machines = {machine.name: machine for machine in self.cluster.lab.nodes}
         self.urls = {name: self.cluster.client_url(machine) for name, machine in self.machines.items()}
-        self.judge = Judge(self.cluster.etcdctl_from_jump, lambda: list(self.urls.values()))
+        self.judge = Judge(self.cluster.run_etcdctl, lambda: list(self.urls.values()))
 
         self.cluster.up()
         self.judge.etcdctl("put", "/kept", "yes")

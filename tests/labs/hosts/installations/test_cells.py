@@ -20,12 +20,10 @@ IN_CI = {
     "c07": ("health", "replace", "rejected_value"),
     "c10": ("restore", "permissions"),
     "c12": ("killed_unseen",),
+    "c14": ("start",),
+    "c15": ("health",),
 }
 """The other cells are `long`."""
-KNOWN_GAPS = {
-    "c03-mistyped_path": "this etcd 3.3 logs to the journal, which is read only for a unit",
-}
-"""The cells that fail, with the reason. A pass counts as a failure, so that this list stays true."""
 
 
 class Sites:
@@ -59,8 +57,6 @@ def _cells() -> Iterator:
         for cell in (*actions.ACTIONS, *FAULTS, *FIRST_LOOKS):
             name = f"{installation.name}-{cell.__name__}"
             marks = [] if cell.__name__ in IN_CI.get(installation.name, ()) else [pytest.mark.long]
-            if name in KNOWN_GAPS:
-                marks.append(pytest.mark.xfail(reason=KNOWN_GAPS[name], raises=AssertionError, strict=True))
             yield pytest.param(installation, cell, id=name, marks=marks)
 
 
