@@ -77,7 +77,7 @@ def test_log_has_the_members_own_runs_from_the_journal_and_the_file_in_order(mem
 
     # The first directory has a journalctl that takes only the options of systemd 219.
     for lines in (member.lines(), member.lines("/usr/local/bin:/usr/bin")):
-        assert [start.settings["snapshot-count"] for start in read_starts(lines)] == ["1001", "1002", "1003"]
+        assert [start.logged["snapshot-count"] for start in read_starts(lines)] == ["1001", "1002", "1003"]
         assert not any("kv-events" in line for line in lines)
     assert [start.settings["data-dir"] for start in read_starts(other.lines())] == ["/srv/kv-events"]
 

@@ -69,24 +69,24 @@ file_lines() {
     [ -f "$log" ] || return 0
     written=$(date -r "$log" '+%Y-%m-%d %H:%M:%S.%N')
     if [ -n "$since" ]; then cat -- "$log"; else tail -n "$lines" -- "$log"; fi | awk -v written="$written" '
-    function flush(time,   row) {
-        for (row = 1; row <= count; row++) print time "\t" rows[row]
-        count = 0
+    function flush(limit, undated,   row, time) {
+        for (row = 1; row <= count; row++) {
+            time = times[row] == "" && row > dated ? undated : times[row]
+            if (time > limit) time = limit
+            if (time > last) last = time
+            print last "\t" rows[row]
+        }
+        count = dated = 0
     }
-    { text = $0; sub(/^(raft|[{]"level":"[a-z]*","ts":")/, "", text) }
+    { text = $0; sub(/^(raft|[{]"level":"[a-z]*","ts":")/, "", text); rows[++count] = $0; times[count] = "" }
     match(text, /^[0-9][0-9][0-9][0-9].[0-9][0-9].[0-9][0-9].[0-9][0-9]:[0-9:.]*/) {
-        flush(last)
         time = substr(text, 1, RLENGTH); gsub("/", "-", time); sub(/T/, " ", time)
         # The raft lines of etcd 3.4 have whole seconds. They must not precede the start of their own run.
-        if (time !~ /[.]/) time = time ".999999"
-        if (time > written) time = written
-        if (time > last) last = time
-        print last "\t" $0
-        next
+        dated = count; times[count] = time ~ /[.]/ ? time : time ".999999"
+        if (time ~ /[.]/) flush(time, "")
     }
-    { rows[++count] = $0 }
     # A panic at the end of the file has no time, and belongs to the run that has just logged to the journal.
-    END { flush(written > last ? written : last) }'
+    END { flush(written, written) }'
 }
 merged() {
     { journal_entries; file_lines; } | awk -v since="$since" '$0 >= since' |
