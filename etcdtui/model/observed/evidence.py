@@ -162,6 +162,8 @@ class NodeEvidence:
     """All listening TCP sockets of the node, without a scheme. None if they were not read."""
     account: str = ""
     """The account that runs etcd."""
+    manual_account: str = ""
+    """The name for `NodeAccess.manual_uid`."""
     binary: str = ""
     sources: tuple[str, ...] = ()
     """The unit files, environment files, manifest and configuration file."""

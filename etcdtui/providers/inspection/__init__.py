@@ -46,3 +46,5 @@ class NodeAccess:
     dependency_started: float = 0.0
     """Seconds after the boot at which a unit that a stopped etcd requires was last started."""
     unread_dependencies: Unknown | None = None
+    manual_uid: int | None = None
+    """The account of a manually started process that has exited, if that is known and is not root."""

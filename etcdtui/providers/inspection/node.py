@@ -36,7 +36,7 @@ _SCRIPT = Script(
     _OF_FILE,
     script_file(__name__, "node.sh"),
     needs="awk cat date grep ls sed stat wc",
-    optional="hostname ip",
+    optional="getent hostname ip",
 )
 _FIREWALL = Script(
     r"""
@@ -82,6 +82,8 @@ def read_node(
 
     place = "pod" if access.is_pod else "container" if access.is_contained else "host"
     words = [f"directory={path}" for path in directories]
+    if access.manual_uid is not None:
+        words.append(f"uid={access.manual_uid}")
     defaults = _DEFAULTS if access.unit else ()
     words += (f"source={path}" for path in (*defaults, *access.sources))
     words = [word for word in dict.fromkeys((*words, "--", *paths)) if word and word.isprintable()]
@@ -118,6 +120,8 @@ def parse_node(output: str, evidence: NodeEvidence, before: float, after: float)
         evidence.sockets = tuple(Address("", _socket_host(host), int(port, 16)) for host, port in sockets)
     if account := re.search(r"^account (\S+) (\d+)", output, flags):
         evidence.account = _name(*account.groups())
+    if account := re.search(r"^manual (\S+) (\d+)", output, flags):
+        evidence.manual_account = _name(*account.groups())
     evidence.files = _parse_files(output, zone)
     return zone
 

@@ -1,6 +1,7 @@
 # Describes a node for a diagnosis: its clock, addresses, sockets, limits, file systems and files.
 # Inputs: etcd's PID and working directory, its place ("host", "container" or "pod") and its unit; then words
-#   "directory=PATH" and "source=FILE"; then "--" and the files. DIRECTORY/* stands for its WAL files.
+#   "directory=PATH", "source=FILE" and "uid=UID"; then "--" and the files. DIRECTORY/* stands for its WAL
+#   files.
 # Output: a line for each fact, for `parse_node` and `parse_surroundings`, and then "finished".
 
 pid=$1 cwd=$2 place=$3 unit=$4; shift 4; PATH=$PATH:/sbin:/usr/sbin
@@ -26,6 +27,7 @@ while [ $# != 0 ]; do
     case $word in
     directory=/*) (of_directory "$mounts" "$root" "${word#*=}");;
     source=*) of_source "${word#*=}";;
+    uid=*) entry=$(getent passwd "${word#*=}") || entry=UNKNOWN; echo "manual ${entry%%:*} ${word#*=}";;
     --) break;;
     esac
 done

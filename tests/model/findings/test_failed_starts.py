@@ -65,6 +65,25 @@ def test_data_of_another_account_is_found_although_etcd_3_4_gives_no_reason(owne
     assert (f"chown -R etcd {DATA}" in manual_of(finding)) == (owner == "root")
 
 
+@pytest.mark.parametrize(
+    ("account", "data", "is_blamed"),
+    [
+        ("etcd", directory("root", 0o700), True),
+        ("etcd", directory("etcd", 0o700), False),
+        ("etcd", directory("root", 0o770), False),
+        ("", directory("root", 0o700), False),
+    ],
+    ids=["private to root", "its own", "an ACL or a group may open it", "not known to be manual"],
+)
+def test_data_of_another_account_is_found_although_the_error_went_to_a_terminal(account, data, is_blamed):
+    files = dict.fromkeys((DATA, f"{DATA}/member"), data)
+
+    finding = first(exit_error="", manual_account=account, files=files)
+
+    assert (finding.code is Code.FILE_ACCESS_DENIED) == is_blamed
+    assert (f"chown -R etcd {DATA}" in manual_of(finding)) == is_blamed
+
+
 def test_permission_for_an_empty_data_directory_is_advised_only_for_a_new_member():
     parts = {"/srv": directory(), "/srv/app": directory(mode=0o700), DATA: None}
 

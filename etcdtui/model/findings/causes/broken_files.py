@@ -71,7 +71,11 @@ _DENIED = re.compile("permission denied|error listing data dir", re.IGNORECASE)
 
 
 def denied_file(incident: Incident, row: EndpointRow) -> Cause | None:
-    """Report the file whose owner and mode keep etcd out. ACLs are not read, so an error must confirm it."""
+    """Report the file whose owner and mode keep etcd out. ACLs are not read, so an error must confirm it.
+
+    The error of a manually started process may have gone to a terminal. Its data then counts if it is private
+    to another account, because neither a group nor an ACL can open that.
+    """
     node = incident.node(row)
     settings = incident.settings(row)
     account = account_of(incident, row)
@@ -79,12 +83,14 @@ def denied_file(incident: Incident, row: EndpointRow) -> Cause | None:
     errors = [file for denial in denials if row.name in denial.members for file in denial.terms]
     errors += (line for line in (node.exit_error, *node.log[-20:]) if _DENIED.search(line))
     data = [settings.get(name).rstrip("/") for name in ("data-dir", "wal-dir") if settings.get(name)]
-    if not errors or not account:
+    if not (errors or node.manual_account) or not account:
         return None
 
     for path, file in sorted(node.files.items()):
         is_data = any(f"{path}/".startswith(f"{directory}/") for directory in data)
         if file is None or not (is_data or any(path in error for error in errors)):
+            continue
+        if not errors and (file.owner == account or file.mode & 0o077):
             continue
         needed = 0o6 | file.is_directory if is_data else 1 if file.is_directory or path == node.binary else 4
         if allowed_bits(file, account) & needed == needed or (is_data and not _has_data(incident, row)):
@@ -113,6 +119,7 @@ def _has_data(incident: Incident, row: EndpointRow) -> bool:
 def account_of(incident: Incident, row: EndpointRow) -> str:
     """Return etcd's account. A stopped process had the account of its peers, or of its data."""
     accounts = [incident.node(member).account for member in (row, *incident.references(row))]
+    accounts.insert(0, incident.node(row).manual_account)
     owners = (file.owner for path, file in incident.node(row).files.items() if file and "/member" in path)
     return next(filter(None, (*accounts, *(owner for owner in owners if owner != "root"))), "")
 

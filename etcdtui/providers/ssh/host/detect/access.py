@@ -49,6 +49,7 @@ def host_access(host: EtcdHost) -> NodeAccess:
     dependencies = read_dependencies(unit, run) if is_down else Dependencies()
 
     last_pid = definition.last_pid
+    is_stopped_process = manager.keeps_command and not is_contained and host.latest.pid is None
     return NodeAccess(
         run,
         partial(host.log.matching, RELEVANT_LINES),
@@ -69,6 +70,7 @@ def host_access(host: EtcdHost) -> NodeAccess:
         variables=public_variables(unwrap_command(service.argv, service.env, lambda _: "").env),
         log_command=manager.log_advice(),
         read_whole_log=host.log.history,
+        manual_uid=service.uid if is_stopped_process and service.uid > 0 else None,
     )
 
 
