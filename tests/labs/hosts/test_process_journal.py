@@ -81,10 +81,13 @@ def test_log_has_the_members_own_runs_from_the_journal_and_the_file_in_order(mem
         assert not any("kv-events" in line for line in lines)
     assert [start.settings["data-dir"] for start in read_starts(other.lines())] == ["/srv/kv-events"]
 
-    member.machine.run("sh", "-c", "truncate -s 100 /srv/kv/member/wal/*.wal")
-    member.start(_ORPHAN)
+    member.machine.run("rm", "-r", "/srv/kv")
+    member.start(_ORPHAN, "--initial-cluster=another=http://localhost:2380")
     member.pid = None
-    wait_until(lambda: exit_reason(member.lines(), fatal_only=True), "its log shows why it has exited")
+    wait_until(
+        lambda: "couldn't find local name" in exit_reason(member.lines(), fatal_only=True),
+        lambda: "\n".join([*member.lines()[-30:], "its log shows why it has exited"]),
+    )
     assert not exit_reason(other.lines(), fatal_only=True)
 
 
