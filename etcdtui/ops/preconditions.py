@@ -139,6 +139,7 @@ from etcdtui.ops.shared.nodes.remaining_steps import (
     check_election,
     check_expectations,
     check_quorum_returns,
+    check_starts,
     check_stops,
 )
 from etcdtui.ops.shared.nodes.remembered import check_remembered_commands, check_secrets
@@ -244,6 +245,8 @@ PRECONDITIONS = (
     Precondition(OwnerReverted.check, _ALL_STEPS, check_not_reverted, Repeat.BEFORE_STEP),
     Precondition(AsExpected.check, _ALL_STEPS, check_expectations, Repeat.BEFORE_STEP),
     Precondition("tools", _ALL_STEPS, check_tools, Repeat.NEVER, is_slow=_always),
+    # It uses the detections that the rows above have refreshed.
+    Precondition("same-start", _ALL_STEPS, check_starts),
     Precondition(RecordsReadable.check, _ALL_STEPS, check_records_readable, Repeat.NEVER),
     # -- by the arguments that a step lists: nodes
     Precondition(NodeRunning.check, (NodeRunning,), check_node_running,

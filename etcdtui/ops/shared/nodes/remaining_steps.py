@@ -18,6 +18,7 @@ from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
 from etcdtui.ops.engine.resume import serves_again
 from etcdtui.ops.engine.safety.expectations import differences
 from etcdtui.ops.engine.safety.identity import removed_by
+from etcdtui.ops.engine.safety.starts import changed_starts, start_advice
 from etcdtui.ops.shared.checks.quorum import quorum_after_loss
 from etcdtui.ops.shared.nodes.data_checks import data_without_leader, quorum_to_elect
 from etcdtui.ops.shared.nodes.steps import loss
@@ -97,6 +98,15 @@ def check_quorum_returns(facts: Facts) -> Answers:
         yield refuse(f"{text}, with {Command('start-all')}", final=True)
 
 
+def check_starts(facts: Facts) -> Answers:
+    """Refuse before a stop if the start after it would be refused, because it is not the reviewed one."""
+    if facts.moment is Moment.REVIEW:
+        return
+
+    for problem in changed_starts(facts.plan, facts.steps, facts.provider):
+        yield refuse(f"{problem}: {start_advice(has_begun=facts.index > 0)}")
+
+
 def check_expectations(facts: Facts) -> Answers:
     """Refuse if the member, the version or the settings of a node are not as its step expects."""
     if facts.moment is Moment.REVIEW and not facts.plan.origin:
@@ -115,7 +125,7 @@ def check_expectations(facts: Facts) -> Answers:
 
     for step in facts.steps:
         for difference in differences(step, facts.state, facts.provider):
-            yield replace(difference, reason=f"{difference.reason}: {advice}")
+            yield replace(difference, reason=f"{difference.reason}: {advice}", subjects=(step.node,))
 
         edit = step.args_of(Reconfigure)
         if edit and edit.undo and edit.settings_paths and step.expects.settings is None:

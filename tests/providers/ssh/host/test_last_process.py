@@ -79,6 +79,13 @@ def test_record_of_an_earlier_release_names_no_terminal_as_the_log(look, stored,
     assert (detected.argv, detected.log_file) == (ARGV, log)
 
 
+def test_process_is_remembered_on_a_host_that_was_removed_from_a_cluster_earlier(look):
+    before = time.time() - 60
+    look(PROCESS)
+    assert look(records={host_module.RETIRED: {"retired_at": before}}).argv == ARGV
+    assert look(records={host_module.RETIRED: {"retired_at": time.time() + 60}}).argv == ()
+
+
 @pytest.mark.parametrize(
     "change",
     [

@@ -70,8 +70,7 @@ class PlainProcess(Manager):
         result = check.call()
         return (result.last_error or f"its check exits with {result.code}") if result.code else ""
 
-    def start(self, log: ExitLog, planned: str) -> str:
-        control = self.command(HostAction.START)
+    def start(self, log: ExitLog, control: Control) -> str:
         before = self.host.etcd
         try:
             result = self._launch(control, log, self._await_start)
@@ -85,10 +84,6 @@ class PlainProcess(Manager):
             raise NodeError(error.message, hint, final=True) from None
 
         self._keep_secrets()
-
-        # The review lists no command for a plain process, so the runner cannot notice an edited one.
-        if planned and planned != control.summary:
-            result += f"; changed since the review: {control.summary}"
         return result
 
     def _keep_secrets(self) -> None:
@@ -233,7 +228,9 @@ def unknown_command(host: Host) -> NodeError:
     if not host.etcd.data_dir:
         option = Option("data_dir", placeholder="DIR", command="start")
         return OptionNeeded(
-            f"{host.name}: {reason}", f"start {host.name} alone, and name its directory with {option}"
+            f"{host.name}: {reason}",
+            f"start {host.name} alone, and name its directory with {option}; "
+            "if only a copy is left and the others have a leader, replace the member",
         ).with_option(option)
     option = Option("command", placeholder="LINE", command="start")
     problem = f"{host.name}: no command can be proposed: {reason}"
