@@ -3,7 +3,9 @@
 import posixpath
 import shlex
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+from itertools import takewhile
 from typing import Any
 
 from etcdtui.debug_log import suppress
@@ -14,15 +16,17 @@ from etcdtui.model.settings.environment import of_environment
 from etcdtui.model.settings.secret_values import masked_line, public_command
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.text import sanitize
-from etcdtui.providers.script import Script, script, script_file
+from etcdtui.providers.preludes import EXISTS
+from etcdtui.providers.script import NAMED_INPUTS, Script, named, script, script_file
 from etcdtui.providers.settings.node_files import FileEdit
-from etcdtui.providers.ssh.connection.commands.shell import HostCommand
+from etcdtui.providers.ssh.connection.commands.shell import SAFELY, HostCommand
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
 from etcdtui.providers.ssh.host.detect.shell_command import is_server, switched_account, unwrap_command
 from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
+from etcdtui.providers.ssh.host.service.journal import JOURNAL_BEGINS, journal_lines
 from etcdtui.providers.ssh.host.service.manager import (
     EXIT_WINDOW,
     SUPERVISOR_TIMEOUT,
@@ -33,10 +37,17 @@ from etcdtui.providers.ssh.host.service.manager import (
     NextStart,
     ServiceState,
 )
+from etcdtui.providers.ssh.host.service.process_log import log_command, spare_log
 from etcdtui.providers.ssh.host.settings.source import COMMAND_LINE, SettingsSource, command_of
 from etcdtui.suggestions import Option
 
-_SPAWN = Script(script_file(__name__, "process_spawn.sh"), needs="cat nohup tr")
+_ACCOUNT = Script(
+    SAFELY, script_file(__name__, "process_account.sh"), needs="env grep id tr", optional="getent su"
+)
+_SPAWN = Script(
+    EXISTS, _ACCOUNT, NAMED_INPUTS, script_file(__name__, "process_spawn.sh"), needs="dirname readlink tee"
+)
+_LAUNCH = Script(script_file(__name__, "process_launch.sh"), needs="cat dirname mkdir nohup tr")
 # etcd logs to stderr, which docker and podman output separately from stdout.
 _WITH_STDERR = Script('exec "$@" 2>&1')
 
@@ -50,9 +61,14 @@ class PlainProcess(Manager):
         return self._signal(action, pid, root=_runs_as_other_user(self.host))
 
     def start_obstacle(self) -> str:
-        detected = self.host.etcd
-        directories = detected.cwd, posixpath.dirname(detected.log_file), posixpath.dirname(detected.pid_file)
-        return (path := self._first_missing(directories)) and f"its start needs the missing directory {path}"
+        check = _start_check(self.host)
+        if check.root and not self.host.shell.has_passwordless_root():
+            # Either a review has not asked for the sudo password yet, or the stop is impossible too.
+            missing = self._first_missing((self.host.etcd.cwd, posixpath.dirname(self.host.etcd.pid_file)))
+            return missing and f"its start needs the missing directory {missing}"
+
+        result = check.call()
+        return (result.last_error or f"its check exits with {result.code}") if result.code else ""
 
     def start(self, log: ExitLog, control: Control) -> str:
         before = self.host.etcd
@@ -91,6 +107,28 @@ class PlainProcess(Manager):
 
     def _needs_record(self) -> bool:
         return True
+
+    def log_tail(self, lines: int, *, follow: bool = False) -> list[str]:
+        return log_command(self.host, lines, follow=follow)
+
+    def log_since(self, moment: str) -> list[str] | None:
+        return log_command(self.host, since=moment)
+
+    def plain_lines(self, lines: Iterable[str]) -> Iterable[str]:
+        remaining = iter(lines)
+        yield from takewhile(lambda line: line != JOURNAL_BEGINS, remaining)
+        yield from journal_lines(remaining)
+
+    def require_log_access(self) -> None:
+        host = self.host
+        if host.etcd.log_file:
+            return
+        if not host.etcd.binary:
+            raise NodeError(f"{host.name}: the path of its log is unknown", "set `log_file` in the profile")
+        raise NodeError(
+            f"{host.name}: etcd's output goes to no file, but to a terminal, a pipe or /dev/null",
+            "read it there, or set `log_file` in the profile; a start by etcdtui logs to a file",
+        )
 
     def log_advice(self) -> str:
         found = self.host.etcd.found
@@ -203,19 +241,62 @@ def _start_process(host: Host) -> Control:
     detected = host.etcd
     if not detected.argv:
         raise unknown_command(host)
+
     etcd_argv = _full_argv(detected)
     variables = [f"{key}={value}" for key, value in detected.env.items()]
-    argv = script(_SPAWN, detected.log_file, detected.pid_file, detected.cwd)
     # Every account can read arguments, and sudo logs them. The braces keep a truncated line from running.
     stdin = f"{{ set -- {shlex.join([*variables, '--', *etcd_argv])}; }}".encode("utf-8", "surrogateescape")
+    check = _start_check(host)
+    command = replace(check, argv=[*check.argv, *script(_LAUNCH)], stdin=stdin)
+
     prose = f"start `{masked_line(etcd_argv, detected.env)}`"
     if detected.cwd and not (detected.data_dir.startswith("/") and etcd_argv[0].startswith("/")):
         prose += f" in {detected.cwd}"
-    if root := _runs_as_other_user(host):
-        argv = ["sudo", "-u", f"#{detected.uid}", "--", *argv]
+    if command.root:
         prose += f" as UID {detected.uid}"
-    prose += f", with its output in {detected.log_file or '/dev/null'}"
-    return Control(HostCommand(host.shell, argv, root, stdin=stdin), prose)
+    log, spare = _next_logs(host)
+    prose += f", with its output in {log}"
+    if spare:
+        prose += f" (if that is not writable, in {spare})"
+    return Control(command, prose)
+
+
+def _start_check(host: Host) -> HostCommand:
+    """Return the command that does everything before the start of etcd, and changes nothing."""
+    detected = host.etcd
+    log, spare = _next_logs(host)
+    inputs = named(
+        uid=str(detected.uid) if _leaves_root(host) else "",
+        gids=",".join(map(str, detected.groups)),
+        folder=detected.cwd,
+        log=log,
+        spare_log=spare,
+        is_log_given="1" if host.configured.log_file else "",
+        pidfile=detected.pid_file,
+    )
+    return HostCommand(host.shell, script(_SPAWN, *inputs), _starts_through_root(host))
+
+
+def _next_logs(host: Host) -> tuple[str, str]:
+    """Return the file for the output of the next start, and the one to use instead, if any.
+
+    Root may have opened the log for a process whose own account cannot. etcdtui does not repeat that, because
+    the account has chosen the path.
+    """
+    spare = spare_log(host.etcd)
+    log = host.etcd.log_file or spare or "/dev/null"
+    return log, spare if _leaves_root(host) and spare != log else ""
+
+
+def _starts_through_root(host: Host) -> bool:
+    """A `command` in the profile may switch the account itself, for example with ``sudo -u``."""
+    configured = host.configured
+    switches_itself = configured.command_uid is None and bool(switched_account(configured.command))
+    return _runs_as_other_user(host) and not switches_itself
+
+
+def _leaves_root(host: Host) -> bool:
+    return _starts_through_root(host) and host.etcd.uid != 0
 
 
 def _runs_as_other_user(host: Host) -> bool:
