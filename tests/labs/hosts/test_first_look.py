@@ -276,3 +276,19 @@ def test_data_in_an_unusual_place_is_named_on_a_host_with_busybox(lab, by_hand, 
 
         seen.done("start-node", "n2", data_dir=deep)
     by_hand.assert_whole()
+
+
+def test_etcd_from_the_operators_own_path_is_restarted_with_that_binary(lab, by_hand, tmp_path):
+    """The login's PATH has Debian's etcd."""
+    by_hand.up()
+    by_hand.kill("n2")
+    line = f"cd {FOLDER}; PATH={FOLDER}:$PATH setsid etcd {by_hand.flags('n2')} >/dev/null 2>&1 </dev/null &"
+    lab["n2"].run("runuser", "-u", "op", "--", "sh", "-c", line)
+
+    with opened(lab, tmp_path) as seen:
+        seen.settled()
+        seen.done("stop-node", "n2")
+    with opened(lab, tmp_path) as seen:
+        seen.session.settled()
+        seen.done("start-node", "n2")
+    assert by_hand.command("n2").split()[1] == f"{FOLDER}/etcd"

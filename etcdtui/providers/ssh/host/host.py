@@ -533,6 +533,8 @@ class Host:
             if self.etcd.found is not None:
                 self._detection = replace(self._detection, etcd=replace(self.etcd, found=None))
         command = {"argv": list(argv), "log": log_file, "uid": uid, "cwd": self.etcd.cwd, **more}
+        if tuple(argv[:1]) == self.etcd.argv[:1]:
+            command["binary"] = self.etcd.program
         if uid == self.etcd.uid:
             command["groups"] = list(self.etcd.groups)
         self.keep("", {**command, **left_out_fields(self.etcd.left_out), "saved_at": time.time()})
@@ -963,6 +965,7 @@ class _Detector:
                 service=str(raw.get("service", "")), label=str(raw.get("label", "")),
                 contained=raw.get("contained") is True, left_out=tuple(map(str, raw.get("left_out", ()))),
                 groups=tuple(map(int, raw.get("groups", ()))),
+                binary=str(raw.get("binary", "")) if argv[:1] == ("etcd",) else "",
                 recorded_at=float(raw.get("seen_at") or raw.get("saved_at") or 0),
             )  # fmt: skip
         return detected

@@ -1,5 +1,6 @@
 """Decides what a replacement does with a stopped, manually started member that is only partly there."""
 
+import posixpath
 from collections.abc import Mapping
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
@@ -34,7 +35,7 @@ def locate_replaced(hosts: Mapping[str, EtcdHost], state: ClusterState, row: End
         host.refresh()
         return True
 
-    program = host.etcd.binary or "".join(host.etcd.argv[:1])
+    program = posixpath.join(host.etcd.cwd, host.etcd.program) if "/" in host.etcd.program else ""
     if host.detection.has_lost_process and program.startswith("/") and not host.exists(program):
         # A reboot has emptied /tmp, so nothing is left of the remembered command.
         host.rule_out()

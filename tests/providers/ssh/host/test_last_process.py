@@ -79,6 +79,11 @@ def test_record_of_an_earlier_release_names_no_terminal_as_the_log(look, stored,
     assert (detected.argv, detected.log_file) == (ARGV, log)
 
 
+def test_bare_etcd_is_started_again_from_the_path_in_which_it_was_found(look):
+    look(replace(PROCESS, argv=("etcd", *ARGV[1:]), on_path="/opt/current/etcd"))
+    assert look().program == "/opt/current/etcd"
+
+
 def test_process_is_remembered_on_a_host_that_was_removed_from_a_cluster_earlier(look):
     before = time.time() - 60
     look(PROCESS)

@@ -232,6 +232,13 @@ class DetectedService:
         return is_direct and not self.contained and self.server is None
 
     @property
+    def program(self) -> str:
+        """The first word of the command. A bare ``etcd`` gets the path of the binary that has run."""
+        first = "".join(self.argv[:1])
+        is_bare = "/" not in first and is_server(first)
+        return self.binary.removesuffix(" (deleted)") if is_bare and self.binary else first
+
+    @property
     def member_name(self) -> str:
         return self.settings.get("name", "")
 
@@ -814,6 +821,10 @@ def log_file_of(output: str) -> str:
     return output.removesuffix(" (deleted)") if output.startswith("/") and not is_device else ""
 
 
+def _binary_of(process: ProbedProcess) -> str:
+    return process.on_path if process.argv[:1] == ("etcd",) and process.on_path else process.exe
+
+
 def _process(
     configured: ServiceSettings, process: ProbedProcess | None, known: DetectedService, read: ReadFile
 ) -> DetectedService:
@@ -829,7 +840,7 @@ def _process(
     return DetectedService(
         manager=ServiceManager.PROCESS, pid_file=configured.pid_file, argv=configured.command or argv,
         log_file=configured.log_file or out,
-        binary=process.exe if process else known.binary,
+        binary=_binary_of(process) if process else known.binary,
         settings=settings, uid=process.uid if process else uid, groups=process.groups if process else groups,
         cwd=cwd, env=env, contained=process.contained if process else known.contained,
         found=None if process else known.found, left_out=() if process else known.left_out,

@@ -88,6 +88,8 @@ class ProbedProcess:
     """Whether `cgroup` comes from the cgroup v1 ``name=systemd`` hierarchy."""
     env: dict[str, str] = field(default_factory=dict)
     exe: str = ""
+    on_path: str = ""
+    """The name of `exe` in the process's own PATH. It may be a symlink, which an upgrade changes."""
     out: str = ""
     """The regular file that gets its standard error, or else its standard output, if that could be read."""
     main: int = 0
@@ -427,7 +429,7 @@ def _set_property(process: ProbedProcess, word: str, rest: str) -> None:
             process.cgroup = _HIERARCHY.sub("", rest)
     elif word == "main":
         process.main = int(rest) if rest.isdecimal() else 0
-    elif word in ("exe", "out", "cwd", "container", "runner"):
+    elif word in ("exe", "on_path", "out", "cwd", "container", "runner"):
         setattr(process, word, rest)
     elif word in ("contained", "isolated"):
         setattr(process, word, True)

@@ -59,6 +59,10 @@ for p in $processes; do
     tr '\n\0' '\1\n' 2>/dev/null < "/proc/$p/environ" |
         sed -nE 's/^(ETCD_|GO[A-Z]+=|(HTTPS?|NO)_PROXY=|(https?|no)_proxy=|SUPERVISOR_(GROUP|PROCESS)_NAME=)/env &/p'
     line exe "$(readlink "/proc/$p/exe" 2>/dev/null)"
+    # A bare "etcd" was found in the PATH of whoever started it, and our login has another.
+    tr '\0' '\n' 2>/dev/null < "/proc/$p/environ" | sed -n 's/^PATH=//p' | tr : '\n' | while IFS= read -r folder; do
+        case $folder in /*) [ ! "$folder/etcd" -ef "/proc/$p/exe" ] || { line on_path "$folder/etcd"; break; };; esac
+    done
     # etcd logs to stderr. A terminal, a pipe or a socket is no log file.
     for stream in "/proc/$p/fd/2" "/proc/$p/fd/1"; do
         [ ! -f "$stream" ] || { line out "$(readlink "$stream" 2>/dev/null)"; break; }

@@ -29,23 +29,7 @@ directory() {
 }
 """,
     "data_directory": script_file(__name__, "installer_data_directory.sh"),
-    # In /tmp, another account may have made the directory, or a link in its place.
-    "binary": SAFELY
-    + r"""
-binary() (
-    upload=$1 part=${2:?}.part folder=${2%/*} also=$3
-    trap 'rm -f -- "$upload"' EXIT
-    (umask 022; mkdir -p -- "$folder")
-    if [ "$(readlink -f -- "$folder")" != "$folder" ] || ! ours "$folder"; then
-        echo "$folder is a link, or other accounts can write to it: install $2 yourself" >&2; exit 1
-    fi
-    trap 'rm -f -- "$upload" "$part"' EXIT
-    rm -f -- "$part"; cp -- "$upload" "$part"; chmod 755 "$part"
-    sync "$part" 2>/dev/null || sync
-    mv -nT -- "$part" "$2"
-    echo "installed $2"
-)
-""",
+    "binary": SAFELY + script_file(__name__, "installer_binary.sh"),
     # Standard input has a line "HOW BYTES BASE64 end" for each file. So no private key is in a command line,
     # and the command can be reviewed before the certificates are issued.
     "put": f"{WRITER}write_file() ({script_file(files.__name__, 'files_write.sh')})"

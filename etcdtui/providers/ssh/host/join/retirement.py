@@ -46,6 +46,7 @@ def record_retirement(
         other_units: the units of other clusters, which must not be mistaken for this cluster's member later.
     """
     detected = host.etcd
+    is_process = before.manager is ServiceManager.PROCESS
     record: dict[str, Any] = {
         "cluster_id": host.ask_cluster_id(),
         "retired_at": time.time(),
@@ -56,8 +57,8 @@ def record_retirement(
         "manifest": before.manifest,
         "files": files,
         "ending": f"retired-{stamp}",
-        "argv": list(detected.argv),
-        "env": dict(detected.env) if before.manager is ServiceManager.PROCESS else {},
+        "argv": [before.program, *detected.argv[1:]] if is_process else list(detected.argv),
+        "env": dict(detected.env) if is_process else {},
         "log": detected.log_file,
         "uid": detected.uid,
         "data_dir": detected.data_dir,

@@ -22,7 +22,7 @@ from etcdtui.providers.settings.node_files import FileEdit
 from etcdtui.providers.ssh.connection.commands.shell import SAFELY, HostCommand
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
-from etcdtui.providers.ssh.host.detect.shell_command import is_server, switched_account, unwrap_command
+from etcdtui.providers.ssh.host.detect.shell_command import switched_account, unwrap_command
 from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
@@ -242,7 +242,7 @@ def _start_process(host: Host) -> Control:
     if not detected.argv:
         raise unknown_command(host)
 
-    etcd_argv = _full_argv(detected)
+    etcd_argv = [detected.program, *detected.argv[1:]]
     variables = [f"{key}={value}" for key, value in detected.env.items()]
     # Every account can read arguments, and sudo logs them. The braces keep a truncated line from running.
     stdin = f"{{ set -- {shlex.join([*variables, '--', *etcd_argv])}; }}".encode("utf-8", "surrogateescape")
@@ -301,10 +301,3 @@ def _leaves_root(host: Host) -> bool:
 
 def _runs_as_other_user(host: Host) -> bool:
     return host.etcd.uid not in (-1, host.shell.uid)
-
-
-def _full_argv(detected: DetectedService) -> list[str]:
-    """Return etcd's command line with the full path of the binary. A wrapper, such as nice, stays."""
-    first = detected.argv[0]
-    binary = detected.binary if detected.binary and "/" not in first and is_server(first) else first
-    return [binary.removesuffix(" (deleted)"), *detected.argv[1:]]

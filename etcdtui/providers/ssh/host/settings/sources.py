@@ -21,7 +21,7 @@ def read(host: Host, probe: ProbeResult | None = None) -> SettingsSource:
     probe = probe or full_probe(host)
     detected = host.etcd
     source = manager_of(host).read_source(probe)
-    binary = source.program or (detected.argv[0] if detected.argv else "")
+    binary = source.program or (detected.program if detected.is_plain else "".join(detected.argv[:1]))
     given = source.given or parse_flags(detected.argv)
     source = replace(source, settings=dict(detected.settings), program=binary, given=given)
     env: dict[str, str] = dict(source.environment) or dict(detected.env)
