@@ -5,9 +5,11 @@ from collections.abc import Callable, Iterator
 from dataclasses import replace
 from functools import partial
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 
+from etcdtui.errors import UsageError
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.views.column_choice import ColumnChoice
 from etcdtui.ops.engine.action import Kind, Prompt
@@ -17,6 +19,7 @@ from etcdtui.ui.app import EtcdtuiApp
 from etcdtui.ui.rendering.spans import Span
 from etcdtui.ui.screens import (
     action,
+    adopt,
     charts,
     columns,
     commands,
@@ -74,6 +77,10 @@ LATE: dict[type[Panel[Any]], tuple[Callable[[], Panel[Any]], Late]] = {
             p.show_report(ScriptedSession(healthy()).check_health()),
             p.show_error(OSError("late")),
         ),
+    ),
+    adopt.AdoptPanel: (
+        lambda: adopt.AdoptPanel(Mock(), ScriptedSession(healthy()), "prod", lambda _: None),
+        lambda p: p._ask_again(UsageError("late")),
     ),
     action.Form: (
         lambda: action.Form("Scale", (Prompt("voters", "Voters", Kind.INT, "", True, "5"),)),
