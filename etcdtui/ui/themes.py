@@ -3,6 +3,7 @@
 import os
 import re
 from collections.abc import Iterator, Mapping
+from functools import cache
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -111,7 +112,8 @@ def load(file: Path) -> ThemeSpec:
     """Read a theme file. Raises ConfigError."""
     try:
         # Themes copied from web pages often contain no-break spaces.
-        text = decode_text(read_user_file(file)).replace("\N{NO-BREAK SPACE}", " ")
+        content = _read_bundled().get(file) or read_user_file(file)
+        text = decode_text(content).replace("\N{NO-BREAK SPACE}", " ")
         data = yaml.load(text, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))  # noqa: S506
     except OSError as error:
         raise ConfigError(str(file), None, "", f"cannot be read: {error.strerror or error}") from None
@@ -161,9 +163,23 @@ def _validate(file: Path, text: str, data: Mapping[Any, Any]) -> ThemeSpec:
 
 
 def _files(dirs: list[Path] | None = None) -> Iterator[Path]:
-    for folder in paths.theme_dirs() if dirs is None else dirs:
-        if folder.is_dir():
-            yield from sorted(file for file in folder.iterdir() if file.suffix in (".yaml", ".yml"))
+    if dirs is None:
+        yield from _read_bundled()
+        dirs = paths.theme_dirs()[1:]
+    for folder in dirs:
+        yield from _files_in(folder)
+
+
+def _files_in(folder: Path) -> list[Path]:
+    if not folder.is_dir():
+        return []
+    return sorted(file for file in folder.iterdir() if file.suffix in (".yaml", ".yml"))
+
+
+@cache
+def _read_bundled() -> Mapping[Path, bytes]:
+    """Return the files of the bundled themes. They are read once, because an update removes them."""
+    return {file: file.read_bytes() for file in _files_in(paths.shipped("themes"))}
 
 
 def available_themes(dirs: list[Path] | None = None) -> tuple[dict[str, ThemeSpec], list[ConfigError]]:

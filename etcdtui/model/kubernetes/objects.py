@@ -411,11 +411,13 @@ def _json(raw: bytes) -> Any:
         return raw
 
 
+_SCHEMA_TEXT = (get_data("etcdtui.model.kubernetes", "schema.txt") or b"").decode()
+
+
 @cache
 def _schema() -> Mapping[str, str]:
     """Return the schema line of each message."""
-    text = (get_data("etcdtui.model.kubernetes", "schema.txt") or b"").decode()
-    lines = dict(line.split(": ", 1) for line in text.splitlines())
+    lines = dict(line.split(": ", 1) for line in _SCHEMA_TEXT.splitlines())
     return {**lines, "meta.PartialObject": "metadata 1 meta.ObjectMeta"}
 
 
