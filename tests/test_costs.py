@@ -16,10 +16,9 @@ from bench.terminal import Terminal
 from tests.support.etcd import running
 from tests.support.sshd import profile_of, sshds
 
-MAX_MODULES = 207
-CHANGES_HOSTS = re.compile(
-    r"\.(bootstrap|adapter|ops\.(arguments|registry)"
-    r"|ssh\.host\.(files|writer|service|join|releases|settings|kubeadm|data\.data_dir))\b"
+MAX_MODULES = 409
+PLANS_OR_DIAGNOSES = re.compile(
+    r"\.(ops\.(actions|arguments|registry|shared)|diagnosis\.service|findings\.causes)\b"
 )
 # No timer expires on a busy machine, and the console's second probe never ends.
 WITHOUT_TIMERS = """
@@ -61,7 +60,7 @@ def etcdtui(tmp_path):
 
 
 @pytest.mark.slow
-def test_status_makes_few_requests_and_loads_no_code_that_changes_hosts(etcdtui, tmp_path):
+def test_status_makes_few_requests_and_loads_no_action_and_no_diagnosis(etcdtui, tmp_path):
     log = tmp_path / "debug.log"
     # The first use stores the hints.
     for flags in ((), ("--log-file", str(log))):
@@ -80,7 +79,7 @@ def test_status_makes_few_requests_and_loads_no_code_that_changes_hosts(etcdtui,
     awaited = [request for request in requests if request not in ("tunnel", "Cluster/MemberList", "repeat")]
     assert awaited == ["connect", "login", "run", "Maintenance/Status", "KV/Range"]
     modules = [name for name in done.stderr.split() if name.startswith("etcdtui.")]
-    assert not list(filter(CHANGES_HOSTS.search, modules))
+    assert not list(filter(PLANS_OR_DIAGNOSES.search, modules))
     assert len(modules) <= MAX_MODULES
 
 

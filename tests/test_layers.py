@@ -66,15 +66,22 @@ def test_headless_command_loads_no_terminal_ui(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_hosts_are_polled_without_importing_the_diagnosis(tmp_path: Path) -> None:
-    body = "import etcdtui.providers.ssh.provider, etcdtui.providers.ssh.host.etcd_host"
-    assert "paramiko" in loaded(tmp_path, f"{body}\nassert 'etcdtui.model.observed.facts' not in sys.modules")
+def test_first_frame_waits_for_no_client_library_and_no_planner(tmp_path: Path) -> None:
+    body = "import etcdtui.cli.entrypoint, etcdtui.cli.commands.launch, etcdtui.ui.app"
+    checked = f"{body}\nassert 'etcdtui.ops.engine.plan' not in sys.modules"
+    assert loaded(tmp_path, checked) == {"textual", "rich"}
 
 
 @pytest.mark.slow
 def test_status_does_not_import_the_actions(tmp_path: Path) -> None:
     body = main("status", "--endpoints", "127.0.0.1:1", "--timeout", "100ms")
-    checked = f"{body}\nassert not [m for m in sys.modules if m.startswith('etcdtui.ops')]"
+    # `status` stores the members' revisions.
+    records = {
+        "etcdtui.ops",
+        "etcdtui.ops.engine",
+        *(f"etcdtui.ops.engine.records{m}" for m in ("", ".last_seen")),
+    }
+    checked = f"{body}\nassert {{m for m in sys.modules if m.startswith('etcdtui.ops')}} == {records}"
     assert loaded(tmp_path, checked) == {"etcd3", "grpc", "google.protobuf"}
 
 
@@ -181,28 +188,3 @@ def test_engine_and_shared_code_name_no_action() -> None:
     comparison = re.compile(r"(?:action(?:_id|\.id)? (?:==|!=|in|not in) |performs)\(?\"([a-z-]+)\"")
     naming = [file.name for file in files if ids & set(comparison.findall(file.read_text()))]
     assert not naming
-
-
-@pytest.mark.slow
-def test_console_of_a_healthy_cluster_imports_no_planner(tmp_path: Path) -> None:
-    from tests.support.etcd import running
-
-    with running(tmp_path / "cluster", 3) as cluster:
-        body = f"""
-import asyncio
-from etcdtui.providers.endpoints import EndpointsProvider
-from etcdtui.runtime.session import Session
-from etcdtui.ui.app import EtcdtuiApp
-
-async def main():
-    session = Session(EndpointsProvider("c", {cluster.urls!r}), profile="c")
-    async with (app := EtcdtuiApp(session)).run_test(size=(160, 45)) as pilot:
-        while app._interrupted_checked_at is None:
-            await pilot.pause(0.02)
-        assert app.bound["compact"] == "C" and "etcdtui.ops.engine" not in sys.modules
-        assert app.offers("compact") and "etcdtui.ops.engine" in sys.modules
-    session.close()
-
-asyncio.run(main())
-"""
-        assert "textual" in loaded(tmp_path, body)

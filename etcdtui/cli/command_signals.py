@@ -10,14 +10,17 @@ from collections.abc import Callable, Iterator
 from concurrent.futures import Future
 from functools import partial
 from types import FrameType
+from typing import TYPE_CHECKING
 
 from etcdtui.cli.output.printing import can_redraw
 from etcdtui.debug_log import suppress
 from etcdtui.runtime import lost_terminal
 from etcdtui.tasks import Tasks
-lazy from etcdtui.ops.engine.cancelling import End
-lazy from etcdtui.ops.engine.plan import Plan
-lazy from etcdtui.ops.engine.runner import Progress
+
+if TYPE_CHECKING:
+    from etcdtui.ops.engine.cancelling import End
+    from etcdtui.ops.engine.plan import Plan
+    from etcdtui.ops.engine.runner import Progress
 
 DEADLINE = signal.SIGALRM
 """The signal that is raised when the deadline expires."""

@@ -7,7 +7,6 @@ import os
 import re
 import sys
 from collections.abc import Callable, Mapping, Sequence
-from importlib import import_module
 from typing import Any
 
 from etcdtui import exit_codes
@@ -15,70 +14,110 @@ from etcdtui.cli import command_signals, log_file
 from etcdtui.cli.etcdctl.lines import LINES, command_at
 from etcdtui.cli.output.printing import print_error
 from etcdtui.cli.output.results import OUTCOMES, Output, print_outcome, wants_json
+from etcdtui.cli.parsing.corrections import correction, snapshot_correction
 from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.debug_log import log_error, suppress
-from etcdtui.deferred_imports import resume_collecting
 from etcdtui.errors import EtcdtuiError, UsageError
+from etcdtui.imports import resolve_lazy_imports, resume_collecting
 from etcdtui.model.cluster_names import with_short_name
 from etcdtui.model.text import sanitize
 from etcdtui.paths import discard_unwritable, save_crash
 from etcdtui.suggestions import Invocation
+lazy from etcdtui.cli.commands import (
+    actions,
+    alerts,
+    bootstrap,
+    certs,
+    cleanup,
+    diagnose,
+    drill,
+    keys,
+    launch,
+    manual,
+    offline,
+    record,
+    report,
+    rights,
+    salvage,
+    settings,
+    snapshots,
+    status,
+    undelete,
+    waiting,
+)
+lazy from etcdtui.cli.etcdctl import endpoints, leases, members, transactions, users, watching
+lazy from etcdtui.cli.etcdctl import keys as etcdctl_keys
+lazy from etcdtui.cli.etcdctl import snapshots as etcdctl_snapshots
 lazy from etcdtui.cli.etcdctl.surplus import take_profile
-lazy from etcdtui.cli.parsing.corrections import correction, snapshot_correction
 
-COMMANDS = {
-    "launch": "launch:launch",
-    "demo": "launch:demo",
-    "status": "status:status",
-    "members": "status:members",
-    "health": "status:health",
-    "wait": "waiting:wait",
-    "diagnose": "diagnose:diagnose",
-    "certs list": "certs:list_certificates",
-    "record": "record:record",
-    "alerts test": "alerts:send_test",
-    "alerts rules": "alerts:print_rules",
-    "report": "report:report",
-    "doctor": "status:doctor",
-    "rights": "rights:rights",
-    "render": "bootstrap:render_command",
-    "adopt": "bootstrap:adopt",
-    "plans": "actions:plans",
-    "resume": "actions:resume",
-    "undo": "actions:resume",
-    "forget": "actions:resume",
-    "run": "actions:run",
-    "snapshot save": "snapshots:save",
-    "snapshot list": "snapshots:list_snapshots",
-    "snapshot verify": "snapshots:verify",
-    "snapshot delete": "snapshots:delete",
-    "snapshot status": "etcdctl.snapshots:delegate",
-    "snapshot restore": "etcdctl.snapshots:delegate",
-    "cleanup": "cleanup:cleanup",
-    "salvage": "salvage:salvage",
-    "undelete": "undelete:undelete",
-    "diff": "undelete:diff",
-    "settings show": "settings:show",
-    "space": "keys:space",
-    "browse": "keys:browse",
-    "config check": "offline:config_check",
-    "config path": "offline:config_path",
-    "config example": "offline:config_example",
-    "themes": "offline:themes",
-    "audit": "offline:audit",
-    "completion": "manual:completion",
-    "man": "manual:man",
-    **{name: f"etcdctl.{line.run}" for name, line in LINES.items()},
+Handler = Callable[[argparse.Namespace], int]
+
+COMMANDS: dict[str, Callable[[], Handler]] = {
+    "launch": lambda: launch.launch,
+    "demo": lambda: launch.demo,
+    "status": lambda: status.status,
+    "members": lambda: status.members,
+    "health": lambda: status.health,
+    "wait": lambda: waiting.wait,
+    "diagnose": lambda: diagnose.diagnose,
+    "certs list": lambda: certs.list_certificates,
+    "record": lambda: record.record,
+    "alerts test": lambda: alerts.send_test,
+    "alerts rules": lambda: alerts.print_rules,
+    "report": lambda: report.report,
+    "doctor": lambda: status.doctor,
+    "rights": lambda: rights.rights,
+    "render": lambda: bootstrap.render_command,
+    "adopt": lambda: bootstrap.adopt,
+    "plans": lambda: actions.plans,
+    "resume": lambda: actions.resume,
+    "undo": lambda: actions.resume,
+    "forget": lambda: actions.resume,
+    "run": lambda: actions.run,
+    "snapshot save": lambda: snapshots.save,
+    "snapshot list": lambda: snapshots.list_snapshots,
+    "snapshot verify": lambda: snapshots.verify,
+    "snapshot delete": lambda: snapshots.delete,
+    "snapshot status": lambda: etcdctl_snapshots.delegate,
+    "snapshot restore": lambda: etcdctl_snapshots.delegate,
+    "cleanup": lambda: cleanup.cleanup,
+    "salvage": lambda: salvage.salvage,
+    "undelete": lambda: undelete.undelete,
+    "diff": lambda: undelete.diff,
+    "settings show": lambda: settings.show,
+    "space": lambda: keys.space,
+    "browse": lambda: keys.browse,
+    "config check": lambda: offline.config_check,
+    "config path": lambda: offline.config_path,
+    "config example": lambda: offline.config_example,
+    "themes": lambda: offline.themes,
+    "audit": lambda: offline.audit,
+    "completion": lambda: manual.completion,
+    "man": lambda: manual.man,
+    "get": lambda: etcdctl_keys.get,
+    "put": lambda: etcdctl_keys.put,
+    "del": lambda: etcdctl_keys.delete,
+    "txn": lambda: transactions.txn,
+    "watch": lambda: watching.watch,
+    "compaction": lambda: etcdctl_keys.compaction,
+    "lease": lambda: leases.lease,
+    "endpoint": lambda: endpoints.endpoint,
+    "member": lambda: members.member,
+    "alarm": lambda: members.alarm,
+    "auth": lambda: users.auth,
+    "user": lambda: users.user,
+    "role": lambda: users.role,
+    "version": lambda: endpoints.version,
+    "ctl": lambda: members.ctl,
 }
-"""``module:function`` of each command, in `commands` or `etcdctl`. It is imported when the command runs."""
-ACTING = "actions:act"
-"""``module:function`` that handles all other commands, which are actions."""
+"""For each command, a function that imports and returns its handler. All other commands are actions."""
 _SHARED = {"defrag": "", "move-leader": "[0-9a-f]{10,16}", "compact": r"\d+"}
 """Commands that exist in both etcdtui and etcdctl, with a regex for etcdctl's argument."""
 
 
 def main(argv: Sequence[str] | None = None) -> int:
     """Run the command and return its exit code. See ``docs/exit-codes.md``."""
+    resolve_lazy_imports("etcdtui.paths")  # only the shell's completion does without them
     _open_closed_streams()
     _clean_variables()
     try:
@@ -179,12 +218,17 @@ def _report_exit(args: Sequence[str], code: int, text: str, steps: Sequence[str]
     return code
 
 
+def _import_handler(args: argparse.Namespace) -> Handler:
+    if getattr(args, "drill", None):
+        return drill.drill
+    if args.command in COMMANDS:
+        return COMMANDS[args.command]()
+    return actions.act
+
+
 def _run(args: argparse.Namespace) -> int:
     Output.action = getattr(args, "action", args.command)
-    target = "drill:drill" if getattr(args, "drill", None) else COMMANDS.get(args.command, ACTING)
-    module, name = target.split(":")
-    package = "etcdtui.cli" if "." in module else "etcdtui.cli.commands"
-    run: Callable[[argparse.Namespace], int] = getattr(import_module(f"{package}.{module}"), name)
+    run = _import_handler(args)
     # These have most of their imports ahead, and resume it afterwards.
     if args.command not in ("launch", "status", "members", "health"):
         resume_collecting()

@@ -9,7 +9,6 @@ from collections import deque
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, closing
 from dataclasses import dataclass, field, replace
-from importlib import import_module
 from queue import Empty, SimpleQueue
 from types import FrameType
 from typing import Any
@@ -20,15 +19,16 @@ from etcdtui.cli.output.printing import print_error
 from etcdtui.cli.output.results import print_json
 from etcdtui.cli.output.table import Heading, print_table
 from etcdtui.cli.output.verdict import exit_code, problems
-from etcdtui.cli.session import GRPC_PACKAGE, running
+from etcdtui.cli.session import running
 from etcdtui.cli.target import read_config, settings_for, target_arguments
 from etcdtui.config.profiles import Config, Profile
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
+from etcdtui.imports import resolve_lazy_imports
 from etcdtui.model.text import plural, sanitize
 from etcdtui.model.views.fleet import COLUMNS, ClusterSummary, FleetCondition, sheet, summarize
 from etcdtui.paths import save_crash
-from etcdtui.providers.factory import open_provider
+from etcdtui.providers.factory import import_provider, open_provider
 from etcdtui.runtime import lost_terminal
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import WORDING
@@ -212,9 +212,11 @@ def _replies(
             done.put((profile.name, run(profile)))
 
     with command_signals.handling(_Signals(done, stop).handle), closing(Tasks("")) as tasks:
-        # Import before starting any thread, because a signal must not interrupt this import.
+        # The workers open the providers and the sessions, which would import these.
         with command_signals.deferred_signals():
-            import_module(GRPC_PACKAGE)
+            for profile in profiles:
+                import_provider(profile)
+            resolve_lazy_imports("etcdtui")
         for _ in range(min(at_once, len(profiles))):
             tasks.spawn("cluster", serve)
         pending = {profile.name for profile in profiles}

@@ -5,14 +5,14 @@ import os
 import re
 import sys
 from collections.abc import Iterator, Sequence
+from importlib import metadata
 from pathlib import Path
-lazy from importlib import metadata
 
 from etcdtui import debug_log, paths
 from etcdtui.cli.version import version_line
 from etcdtui.errors import UsageError
+from etcdtui.model.redaction import without_logins
 from etcdtui.user_files import user_path
-lazy from etcdtui.model.redaction import without_logins
 
 FLAG = "--log-file"
 VARIABLE = "ETCDTUI_LOG_FILE"

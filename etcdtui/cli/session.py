@@ -6,27 +6,32 @@ import sys
 import time
 from collections.abc import Iterator
 from functools import partial
-from importlib import import_module
 
 from etcdtui.cli.command_signals import deferred_signals
 from etcdtui.cli.output.printing import print_error
 from etcdtui.cli.output.results import Output
-from etcdtui.cli.target import ask_password, choose, read_config, settings_for, terminal_prompter
+from etcdtui.cli.target import (
+    ask_password,
+    choose,
+    profile_instead,
+    read_config,
+    settings_for,
+    terminal_prompter,
+)
 from etcdtui.config.profiles import Config, Profile, UiSettings
+from etcdtui.config.record_names import take_announcement
 from etcdtui.debug_log import log_error, suppress
-from etcdtui.deferred_imports import resume_collecting
 from etcdtui.errors import EtcdtuiError, NoHostAnswers, ProviderError
+from etcdtui.imports import resume_collecting
 from etcdtui.model.cluster import State
+from etcdtui.model.state.availability import reason_of
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import Provider
-from etcdtui.providers.factory import open_provider
+from etcdtui.providers.factory import import_provider, open_provider
 from etcdtui.runtime import lost_terminal
-lazy from etcdtui.config.record_names import take_announcement
-lazy from etcdtui.model.state.availability import reason_of
+from etcdtui.runtime.session import Session
 lazy from etcdtui.runtime.keys.revisions import NothingAnswers
-lazy from etcdtui.runtime.session import Session
 
-GRPC_PACKAGE = "etcdtui.etcd.rpc"
 CONNECT_TIMEOUT = 20.0
 
 
@@ -38,6 +43,7 @@ def opened(
     read_only: bool = True,
     patient: bool = False,
     judging: bool = False,
+    quick: bool = False,
 ) -> Iterator[Session]:
     """Yield a running session for the cluster named in the arguments.
 
@@ -46,6 +52,7 @@ def opened(
         read_only: whether to disable all changes, regardless of the configuration.
         patient: whether to continue if no host or API server is reachable yet.
         judging: whether to continue if all hosts are off, because the command reports that as an outage.
+        quick: whether the command only needs one settled state; see `Session`.
     """
     config = config or read_config(args)
     profile = choose(args, config)
@@ -53,6 +60,8 @@ def opened(
     # Bootstrapping sets this password for root, so it must be confirmed.
     new = getattr(args, "action", "") == "bootstrap" and not args.dry_run
     ask = ask_password(new=new)
+    with deferred_signals():
+        import_provider(profile)
     provider = open_provider(profile, ask=ask, prompter=terminal_prompter())
     Output.cluster = provider.name
     Output.shortens_cluster = provider.is_ad_hoc and bool(set(",/@") & set(provider.name))
@@ -62,7 +71,9 @@ def opened(
             for line in (result.heading, *result.lines):
                 print_error(line)
 
-    run = partial(running, settings=settings, read_only=read_only, patient=patient, judging=judging)
+    run = partial(
+        running, settings=settings, read_only=read_only, patient=patient, judging=judging, quick=quick
+    )
     with contextlib.ExitStack() as stack:
         try:
             session = stack.enter_context(run(provider, profile))
@@ -75,11 +86,6 @@ def opened(
         yield session
 
 
-def profile_instead(error: ProviderError) -> Profile | None:
-    """Return the profile of the only cluster that a search has found, if it needs another provider."""
-    return getattr(error, "instead", None)
-
-
 @contextlib.contextmanager
 def running(
     provider: Provider,
@@ -89,18 +95,15 @@ def running(
     read_only: bool = True,
     patient: bool = False,
     judging: bool = False,
+    quick: bool = False,
 ) -> Iterator[Session]:
     """Connect a provider and yield a running session for it. See `opened` for the arguments."""
     with contextlib.ExitStack() as on_failure:
         on_failure.callback(provider.close)
-        # The logins proceed during the imports.
-        provider.observer.start_connecting()
-        session = Session.of(provider, profile, settings, read_only=read_only)
+        with deferred_signals():
+            session = Session.of(provider, profile, settings, read_only=read_only, quick=quick)
         on_failure.pop_all()
     with contextlib.closing(session):
-        # Import before the timeout starts, because on a busy machine the import can exceed the poll timeout.
-        with deferred_signals():
-            import_module(GRPC_PACKAGE)
         resume_collecting()
         began = time.monotonic()
         try:

@@ -32,7 +32,7 @@ from etcdtui.config.profiles import (
     UiSettings,
     split_user,
 )
-from etcdtui.errors import UsageError
+from etcdtui.errors import ProviderError, UsageError
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import NoPrompter, Prompter
 from etcdtui.suggestions import Invocation
@@ -466,6 +466,11 @@ def ask_password(*, new: bool = False) -> Callable[[str], str] | None:
         return password
 
     return ask
+
+
+def profile_instead(error: ProviderError) -> Profile | None:
+    """Return the profile of the only cluster that a search has found, if it needs another provider."""
+    return getattr(error, "instead", None)
 
 
 def settings_for(args: argparse.Namespace, config: Config, profile: Profile) -> UiSettings:

@@ -1,10 +1,10 @@
 """Reads etcdctl's environment variables: ETCDCTL_ENDPOINTS, ETCDCTL_CACERT and others."""
 
+import csv
 import os
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-lazy import csv
 
 from etcdtui.config.profiles import endpoint, split_user
 from etcdtui.errors import UsageError

@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from etcdtui import paths
+from etcdtui.config.reunion import merge_files
 from etcdtui.config.state_file import read_record
 from etcdtui.debug_log import suppress
 from etcdtui.model.cluster import ClusterState
@@ -22,7 +23,6 @@ from etcdtui.model.location import Location
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.polling import attempts
-lazy from etcdtui.config.reunion import merge_files
 
 FORMAT = 1
 SPLIT_EVENT = "identity"

@@ -1,13 +1,13 @@
 """The connection settings for an endpoint: address, certificates and etcd user."""
 
+import ctypes
 import os
 import re
+import ssl
+import tempfile
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import IO, Any
-lazy import ctypes
-lazy import ssl
-lazy import tempfile
 
 from etcdtui.errors import NotPermitted
 

@@ -6,12 +6,14 @@ seconds and raise only `etcdtui.errors.EtcdError` and its subclasses.
 """
 
 from collections.abc import Callable, Iterator, Sequence
-from typing import Any, NoReturn, Protocol, runtime_checkable
+from typing import TYPE_CHECKING, Any, NoReturn, Protocol, runtime_checkable
 
 from etcdtui.errors import Refused
 from etcdtui.etcd.access import Credentials, Target
 from etcdtui.model.cluster import Alarm, EndpointStatus, Member
-lazy from etcdtui.etcd.values import HashKv, KeyPage, KeyValue, Lease, MetricsResponse, Permission, Watch
+
+if TYPE_CHECKING:
+    from etcdtui.etcd.values import HashKv, KeyPage, KeyValue, Lease, MetricsResponse, Permission, Watch
 
 
 @runtime_checkable

@@ -22,9 +22,9 @@ from etcdtui.errors import (
     Unreachable,
 )
 from etcdtui.etcd.access import Target
+from etcdtui.model import tls_errors
 from etcdtui.model.text import sanitize
-lazy from etcdtui.model import tls_errors
-lazy from etcdtui.model.tls_errors import Hint
+from etcdtui.model.tls_errors import Hint
 
 
 @dataclass(frozen=True, slots=True)

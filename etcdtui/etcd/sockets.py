@@ -10,6 +10,7 @@ import selectors
 import shutil
 import socket
 import ssl
+import tempfile
 import threading
 from collections.abc import Callable
 from contextlib import ExitStack
@@ -17,7 +18,6 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 from weakref import WeakKeyDictionary
-lazy import tempfile
 
 from etcdtui.debug_log import suppress
 from etcdtui.tasks import Tasks

@@ -1,10 +1,12 @@
-"""The actions that have a key. The console binds and lists them without loading any planner."""
+"""The actions that have a key."""
 
 from collections.abc import Callable
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from etcdtui.providers.base import Provider, is_managed
-lazy from etcdtui.ops.engine.action import Action
+
+if TYPE_CHECKING:
+    from etcdtui.ops.engine.action import Action
 
 
 class Shortcut(NamedTuple):

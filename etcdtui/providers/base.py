@@ -11,16 +11,18 @@ from typing import TYPE_CHECKING, NamedTuple, Protocol, cast, runtime_checkable
 from etcdtui.errors import NotOffered
 from etcdtui.etcd.access import ClientTls, Credentials, Login
 from etcdtui.etcd.api import EtcdWriter, ReadOnlyEtcd
+from etcdtui.providers.parts.orchestration import Orchestration
 from etcdtui.providers.parts.reading import Inspector, Observer
 from etcdtui.providers.released.names import HasNodes as HasNodes
 from etcdtui.providers.released.names import Startable as Startable
 from etcdtui.providers.released.names import StartStop as StartStop
 from etcdtui.providers.released.names import find_in_parts, is_flat
-lazy from etcdtui.providers.parts.hosts import ControlPlanes, HostAccess
-lazy from etcdtui.providers.parts.leftovers import Leftovers
-lazy from etcdtui.providers.parts.nodes import Data, Lifecycle, Locking, Provisioning, Settings
-lazy from etcdtui.providers.parts.orchestration import Orchestration
-lazy from etcdtui.providers.setup.bootstrap import Bootstrappable
+
+if TYPE_CHECKING:
+    from etcdtui.providers.parts.hosts import ControlPlanes, HostAccess
+    from etcdtui.providers.parts.leftovers import Leftovers
+    from etcdtui.providers.parts.nodes import Data, Lifecycle, Locking, Provisioning, Settings
+    from etcdtui.providers.setup.bootstrap import Bootstrappable
 
 STOP_TIMEOUT = 90.0
 """Timeout in seconds for a graceful stop, the same as systemd's default.

@@ -7,8 +7,8 @@ from collections.abc import Sequence
 from typing import Any
 
 from etcdtui.debug_log import logger, timed
+from etcdtui.etcd.sockets import IoTasks
 from etcdtui.providers.script import Script
-lazy from etcdtui.etcd.sockets import IoTasks
 
 LOG = logger("local")
 

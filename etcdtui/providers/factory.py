@@ -1,17 +1,19 @@
 """Creates the provider for a profile. Reads its certificates and password, but does not connect."""
 
+import codecs
 import os
+import subprocess
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import NamedTuple, cast
-lazy import subprocess
 
 from etcdtui import paths
 from etcdtui.config.profiles import ClientProfile, EndpointsProfile, LocalProfile, Profile, TlsPaths
 from etcdtui.errors import CredentialsUnavailable, NotOffered, UsageError, os_errors
 from etcdtui.etcd.access import ClientTls, Credentials
+from etcdtui.imports import resolve_lazy_imports
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.base import (
     Chooser,
@@ -21,12 +23,12 @@ from etcdtui.providers.base import (
     Prompter,
     Provider,
 )
+from etcdtui.providers.certs.client import load_tls
+from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.providers.released.shapes import adapt
 from etcdtui.user_files import first_line, read_user_file, user_path
 lazy from etcdtui.config.remote import KubeProfile, SshProfile
 lazy from etcdtui.model.bootstrap.plan import Bootstrap
-lazy from etcdtui.providers.certs.client import load_tls
-lazy from etcdtui.providers.endpoints import EndpointsProvider
 lazy from etcdtui.providers.kube.bootstrap.provider import KubeBootstrapProvider
 lazy from etcdtui.providers.kube.provider import KubePods, KubeProvider
 lazy from etcdtui.providers.kube.selected_pods import SelectedPods
@@ -36,6 +38,7 @@ lazy from etcdtui.providers.local.demo import attach_demo, open_demo
 lazy from etcdtui.providers.local.provider import LocalProvider
 lazy from etcdtui.providers.ssh.bootstrap.provider import SshBootstrapProvider
 lazy from etcdtui.providers.ssh.host.detect.containers import SeveralClusters
+lazy from etcdtui.providers.ssh.host.required_tools import tools_by_work
 lazy from etcdtui.providers.ssh.provider import SshProvider
 
 AskPassword = Callable[[str], str]
@@ -66,6 +69,23 @@ class OpenedProvider(NamedTuple):
     """Whether `prepare` starts nodes."""
 
 
+def import_provider(profile: Profile) -> None:
+    """Import all that a profile's provider needs. Call it in the main thread before a worker opens one."""
+    # Reading a lazy name imports it.
+    if isinstance(profile, LocalProfile):
+        _ = attach_demo, open_demo
+    elif not isinstance(profile, EndpointsProfile):
+        _ = SshProfile, KubeProfile
+
+    if profile.kind == "ssh":
+        _ = SshProvider, SshBootstrapProvider, SeveralClusters
+        tools_by_work()  # imports each module that may have a script
+    elif profile.kind == "kube":
+        _ = KubeProvider, KubeBootstrapProvider, SelectedPods, StaticPods, AmbiguousTarget
+    resolve_lazy_imports("etcdtui.providers")
+    codecs.lookup("idna")  # `socket.getaddrinfo` imports it
+
+
 def open_provider(
     profile: Profile,
     *,
@@ -84,6 +104,13 @@ def open_provider(
         UsageError: if a file or password is missing or invalid.
         ProviderError: if the local cluster does not exist.
     """
+    import_provider(profile)
+    return _create(profile, environ, ask, prompter)
+
+
+def _create(
+    profile: Profile, environ: Mapping[str, str], ask: AskPassword | None, prompter: Prompter | None
+) -> Provider:
     provider = adapt(_open(profile, environ, ask, prompter))
     provider.is_ad_hoc = profile.is_ad_hoc
     provider.former_names = profile.former_names
@@ -122,16 +149,17 @@ def open_for_console(
 ) -> OpenedProvider:
     """Return a profile's provider for a console. A local cluster is created if it does not exist.
 
+    The first frame need not wait for the provider's libraries, so call `import_provider` before it connects.
     The other arguments and the errors are the same as for `open_provider`.
 
     Args:
         chooser: lets the user choose if several clusters match; None if not interactive.
     """
     if profile.kind == "kube":
-        pods = cast("KubePods", open_provider(profile, environ=environ, ask=ask, prompter=prompter))
+        pods = cast("KubePods", _create(profile, environ, ask, prompter))
         return _kube_for_console(cast("KubeProfile", profile), pods, chooser)
     if not isinstance(profile, LocalProfile):
-        other = open_provider(profile, environ=environ, ask=ask, prompter=prompter)
+        other = _create(profile, environ, ask, prompter)
         if profile.kind == "ssh":
             return _ssh_for_console(cast("SshProfile", profile), other, chooser)
         connect = partial(other.observer.connect, ALL_HOSTS_CONNECT_TIMEOUT)

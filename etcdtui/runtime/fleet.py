@@ -22,12 +22,12 @@ from etcdtui.providers.base import (
     Provider,
 )
 from etcdtui.providers.factory import ALL_HOSTS_CONNECT_TIMEOUT, open_for_console, open_provider
+from etcdtui.providers.kube.statefulset.selection import Candidate
 from etcdtui.providers.parts.reading import Observer
+from etcdtui.runtime import adoption
 from etcdtui.runtime.session import Session
 from etcdtui.runtime.startup import prepare
 from etcdtui.tasks import Tasks, parallel
-lazy from etcdtui.providers.kube.statefulset.selection import Candidate
-lazy from etcdtui.runtime import adoption
 
 QUIET_INTERVAL = 10.0
 """Seconds between the health checks of a listed cluster whose answers do not change."""

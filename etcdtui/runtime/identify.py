@@ -8,7 +8,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.model.cluster import ClusterState
-lazy from etcdtui.runtime.monitoring.metrics import MetricsReader
+from etcdtui.runtime.monitoring.metrics import MetricsReader
 
 
 def note_process(state: ClusterState, reader_of: Callable[[str], EtcdReader]) -> None:

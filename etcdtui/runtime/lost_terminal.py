@@ -8,15 +8,17 @@ import select
 import threading
 import time
 from collections.abc import Iterator, Sequence
-from typing import Any, ClassVar, NamedTuple
-lazy from pathlib import Path
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple
 
 from etcdtui import paths
 from etcdtui.config.state_file import read_record
 from etcdtui.debug_log import suppress
 from etcdtui.model.redaction import without_secrets
 from etcdtui.model.text import sanitize
-lazy from etcdtui.ops.engine.plan import Result
+
+if TYPE_CHECKING:
+    from etcdtui.ops.engine.plan import Result
 
 
 class MissedResult(NamedTuple):

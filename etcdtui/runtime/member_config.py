@@ -12,6 +12,7 @@ from etcdtui.model.redaction import public_value
 from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION, TYPES, is_per_member, is_same
 from etcdtui.model.text import name_list, sanitize
+from etcdtui.ops.actions.certs.issuing import Rotation
 from etcdtui.ops.actions.settings.new_settings import read_settings
 from etcdtui.ops.shared.maintenance.executors import running_quota
 from etcdtui.providers.base import Provider
@@ -20,7 +21,6 @@ from etcdtui.providers.settings.facts import read_facts
 from etcdtui.providers.settings.node_config import NodeConfig, TlsFile
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import Command
-lazy from etcdtui.ops.actions.certs.issuing import Rotation
 
 READ_TIMEOUT = 20.0
 ONLY_QUOTA = "etcd's API reports only the quota; use an ssh or kube profile for the other settings"

@@ -7,16 +7,18 @@ import threading
 import time
 from collections import deque
 from collections.abc import Callable, Iterator, Mapping
+from concurrent import futures
 from dataclasses import replace
-from functools import lru_cache
+from functools import cached_property, lru_cache, partial
+from pathlib import Path
 from typing import Any, cast
-lazy from pathlib import Path
 
 from etcdtui import paths
 from etcdtui.config.profiles import ChangeLock, OnFinding, Profile, Snapshots, UiSettings
 from etcdtui.config.record_names import SPLIT_EVENT, has_other_routes, record_name, take_announcement
 from etcdtui.errors import EtcdtuiError, Unreachable, UsageError
 from etcdtui.etcd.api import EtcdReader, EtcdWriter
+from etcdtui.imports import resolve_lazy_imports
 from etcdtui.model.cluster import DEFAULT_TIMEOUT, BackupState, ClusterState, DataLoss, EndpointRow
 from etcdtui.model.identity import processes_of
 from etcdtui.model.state.availability import Service, service_of
@@ -24,12 +26,13 @@ from etcdtui.model.state.events import Event, ReplacementDetector, Severity, bet
 from etcdtui.model.state.quorum import voters_agree
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
+from etcdtui.ops.engine.records.last_seen import remember
 from etcdtui.providers.base import Provider, ReadOnlyProvider
 from etcdtui.providers.parts.reading import Logs
 from etcdtui.providers.released.shapes import adapt
 from etcdtui.runtime import lost_terminal
 from etcdtui.runtime.diagnosis.data_loss import DataLossWatcher, Depth
-from etcdtui.runtime.diagnosis.service import DiagnosisService
+from etcdtui.runtime.diagnosis.held_before import unreadable
 from etcdtui.runtime.polling.poller import Poller
 from etcdtui.runtime.polling.state import NEVER
 from etcdtui.runtime.polling.unfinished import OperationWatcher
@@ -42,13 +45,11 @@ lazy from etcdtui.ops.engine.answers import Answer
 lazy from etcdtui.ops.engine.consent import Consent
 lazy from etcdtui.ops.engine.plan import Plan, Result
 lazy from etcdtui.ops.engine.records.audit import AuditLog
-lazy from etcdtui.ops.engine.records.last_seen import remember
 lazy from etcdtui.ops.engine.records.store import PlanStore
 lazy from etcdtui.ops.engine.resume import InterruptedPlan
 lazy from etcdtui.ops.engine.runner import Progress
-lazy from etcdtui.ops.shortcuts import SHORTCUTS, Shortcut, is_available
 lazy from etcdtui.runtime.actions import ActionService
-lazy from etcdtui.runtime.diagnosis.held_before import unreadable
+lazy from etcdtui.runtime.diagnosis.service import DiagnosisService
 lazy from etcdtui.runtime.keys.browser import KeyReader
 lazy from etcdtui.runtime.monitoring.alerts import Alerts
 lazy from etcdtui.runtime.monitoring.backups import Backups, last_state
@@ -77,6 +78,9 @@ class Session:
         change_lock: stops other consoles from changing the cluster while a plan runs; None for no lock.
         store: stores running plans; the user's state directory by default.
         prometheus: the URL of a Prometheus server that monitors the cluster, or empty.
+        quick: start without importing the diagnosis and the actions. The poller's threads then run no code
+            of the session: there are no events, and only a call such as `settled` updates the state. Only the
+            main thread may use such a session, until `end_quick_start`.
     """
 
     def __init__(
@@ -91,7 +95,12 @@ class Session:
         change_lock: ChangeLock | None = None,
         store: PlanStore | None = None,
         prometheus: str = "",
+        quick: bool = False,
     ) -> None:
+        if not quick:
+            resolve_lazy_imports("etcdtui")
+        self._is_quick = quick
+
         provider = adapt(provider)
         self.whole_provider = provider
         """The unrestricted provider, even in a read-only session. Controls clusters this console started."""
@@ -162,11 +171,16 @@ class Session:
         self._data = DataLossWatcher(
             self.tasks, self.provider, self.reader, self._know_loss, self._data_check_failed, self._operations
         )
-        self.diagnosis = DiagnosisService(self, self._poller, lambda: self._plans_dir)
 
     @classmethod
     def of(
-        cls, provider: Provider, profile: Profile, settings: UiSettings, *, read_only: bool = False
+        cls,
+        provider: Provider,
+        profile: Profile,
+        settings: UiSettings,
+        *,
+        read_only: bool = False,
+        quick: bool = False,
     ) -> Session:
         """Create the session for a profile. `read_only` forbids changes regardless of the settings."""
         session = cls(
@@ -177,6 +191,7 @@ class Session:
             timeout=settings.timeout,
             change_lock=profile.change_lock,
             prometheus=profile.prometheus,
+            quick=quick,
         )
         session.changes_forbidden = settings.read_only
         session.snapshots = profile.snapshots
@@ -195,6 +210,21 @@ class Session:
                 self._poller.configure(backups=last_state(name, self.snapshots.every))
 
         self._poller.start(connected_since)
+
+    def poll_early(self, connected_since: float, timeout: float) -> None:
+        """Start the poller of a quick session, and update the state within `timeout` seconds."""
+        deadline = time.monotonic() + timeout
+        self.watch_plans()
+        # Finding the endpoints can block or fail. `start` reports the error later.
+        starting = self.tasks.submit("start", partial(self._poller.start, connected_since))
+        if futures.wait([starting], timeout).done and starting.exception() is None:
+            self._keep_latest(self._poller.settled(deadline))
+
+    def end_quick_start(self) -> None:
+        """Publish the following polls. The main thread must have resolved the lazy imports."""
+        if self._is_quick:
+            self._is_quick = False
+            self.refresh_now()
 
     def close(self) -> None:
         """End all tasks, and close the connections and the provider. A step that fails skips no other."""
@@ -235,6 +265,12 @@ class Session:
         if self._audit is None:
             self._audit = AuditLog(paths.audit_file())
         return self._audit
+
+    @cached_property
+    def diagnosis(self) -> DiagnosisService:
+        service = DiagnosisService(self, self._poller, lambda: self._plans_dir)
+        # If two threads get here at once, both must use the same service.
+        return cast("DiagnosisService", vars(self).setdefault("diagnosis", service))
 
     def state(self) -> ClusterState:
         """Return the latest cluster state. It is empty before the first poll."""
@@ -498,6 +534,8 @@ class Session:
         self._publish([Event(time.time(), kind, severity, sanitize(text), plan=plan)])
 
     def _arrived(self, state: ClusterState) -> None:
+        if self._is_quick:
+            return
         state = self._keep_latest(state)
         old = self._published
         self._published = state
@@ -649,10 +687,6 @@ class Session:
     def actions(self) -> tuple[Action, ...]:
         return self.changes.actions()
 
-    def shortcuts(self) -> tuple[Shortcut, ...]:
-        """Return the `actions` that have a key. This imports no planner."""
-        return tuple(entry for entry in SHORTCUTS if is_available(entry, self.provider, self.read_only))
-
     def prepare(
         self, action_id: str, row: EndpointRow | None = None, options: Mapping[str, Any] | None = None
     ) -> Plan:
@@ -671,7 +705,7 @@ class Session:
         return self.changes.interrupted() if self._may_have_interrupted() else ()
 
     def _may_have_interrupted(self) -> bool:
-        """Return whether plans, or the snapshot copies of plans, may be left. This imports no planner."""
+        """Return whether plans, or the snapshot copies of plans, may be left."""
         if self.read_only:
             return False
         return paths.may_contain(self._plans_dir, ".json") or paths.may_contain(paths.snapshot_cache_dir())

@@ -2,12 +2,12 @@
 
 from etcdtui import paths
 from etcdtui.model.cluster import ClusterState
+from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.engine.records.store import PlanStore
+from etcdtui.ops.engine.resume import interrupted_plans
 from etcdtui.providers.base import Provider
 from etcdtui.providers.factory import OpenedProvider
-lazy from etcdtui.ops.arguments.base import Trait
-lazy from etcdtui.ops.engine.records.store import PlanStore
-lazy from etcdtui.ops.engine.resume import interrupted_plans
-lazy from etcdtui.runtime.polling.unfinished import was_seen_repaired
+from etcdtui.runtime.polling.unfinished import was_seen_repaired
 
 
 def prepare(opened: OpenedProvider) -> str:

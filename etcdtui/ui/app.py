@@ -10,14 +10,15 @@ from typing import ClassVar
 from textual.binding import Binding, BindingType
 from textual.screen import Screen
 
-from etcdtui.config.profiles import UiSettings
+from etcdtui.config.profiles import Profile, UiSettings
 from etcdtui.debug_log import suppress
-from etcdtui.deferred_imports import resume_collecting
 from etcdtui.errors import UsageError
+from etcdtui.imports import resume_collecting
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ops.shortcuts import SHORTCUTS, Shortcut, shortcut
+from etcdtui.ops.shortcuts import Shortcut, shortcut
 from etcdtui.runtime import lost_terminal
+from etcdtui.runtime.preload import import_everything
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import OPTION_WORDING, WORDING
 from etcdtui.ui import themes
@@ -39,6 +40,7 @@ lazy from etcdtui.ops.engine.resume import InterruptedPlan
 lazy from etcdtui.ops.registry import ACTIONS
 lazy from etcdtui.runtime.demo.drills import Attempt, Drill
 lazy from etcdtui.runtime.fleet import Fleet
+lazy from etcdtui.ui import late_libraries  # noqa: F401  # for `import_everything`
 lazy from etcdtui.ui.rendering.finding_lines import finding_lines, first_lines
 lazy from etcdtui.ui.screens.charts import ChartStrip
 lazy from etcdtui.ui.screens.keys import KeysScreen
@@ -47,6 +49,8 @@ INTERRUPTED_INTERVAL = 5.0
 """Interval in seconds between checks for interrupted plans."""
 METRICS_INTERVAL = 5.0
 """Interval in seconds between polls of the members' metrics."""
+FIRST_POLL_WAIT = 0.2
+"""Maximum seconds that the imports after the first frame wait for the first poll, so that it is shown."""
 _DEFAULTS = UiSettings()
 DAMAGE_WARNING_DURATION = 20.0
 
@@ -63,9 +67,11 @@ class EtcdtuiApp(AppActions):
         fleet: returns all clusters, including this one.
         from_list: start with the cluster list. `session` is then a placeholder.
         drill: the incident that the cluster has. The console tells its story and confirms the repair.
+        profiles: the profiles whose optional libraries are imported after the first frame.
+        import_provider: given with a quick session, which then connects and polls before the other imports.
     """
 
-    CSS_PATH = Path(__file__).with_name("console.tcss")
+    CSS = Path(__file__).with_name("console.tcss").read_text(encoding="utf-8")
     BINDINGS: ClassVar[list[BindingType]] = [
         Binding(key.keys, key.action, key.title, show=False, id=key.id)
         for key in KEYS
@@ -84,6 +90,8 @@ class EtcdtuiApp(AppActions):
         from_list: bool = False,
         demo: bool = False,
         drill: Attempt | None = None,
+        profiles: Sequence[Profile] = (),
+        import_provider: Callable[[], None] | None = None,
     ) -> None:
         keymap = settings.keymap
         if problems := keymap_problems(keymap):
@@ -96,10 +104,13 @@ class EtcdtuiApp(AppActions):
         self.opened = []
         self.last_cluster = ""
         self.wizard_for = None
-        self.load_actions = tuple
         self.bound = {}
         self._prepare = prepare
         self._prompter = prompter
+        self._profiles = profiles
+        self._import_provider = import_provider
+        # A key can start any worker, so it must wait for the imports.
+        self.holds_input = True
         self._demo = demo
         self._drill = drill
         self._first_action = begin
@@ -133,18 +144,13 @@ class EtcdtuiApp(AppActions):
         return self.settings.keymap.get(f"action.{action.id}", action.key)
 
     def _offer_actions(self) -> None:
-        self.load_actions = cache(self.session.actions)
-        # Only a keymap can give a key to the other actions.
-        self.shortcuts = self.actions if self.settings.keymap else self.session.shortcuts()
-        self.bound = {action.id: self._key_of(action) for action in self.shortcuts}
+        self.actions = self.session.actions()
+        self.bound = {action.id: key for action in self.actions if (key := self._key_of(action))}
         self.main.show_keys()
 
     def _bind_actions(self) -> None:
         """Bind the keys of all actions. For an unavailable action, `action_perform` shows the reason."""
-        actions: Sequence[Shortcut | Action] = SHORTCUTS
-        if self.settings.keymap:
-            actions = ACTIONS
-        for action in actions:
+        for action in ACTIONS:
             if key := self._key_of(action):
                 self.bind(key, f"perform('{action.id}')", description=action.title, show=False)
         for number, command in enumerate(self.settings.commands):
@@ -176,7 +182,7 @@ class EtcdtuiApp(AppActions):
         worst = main.worst
         actions: list[Shortcut | Action] = []
         if self.past.at is None:
-            actions += self.shortcuts
+            actions += (action for action in self.actions if action.id in self.bound)
             remedy = worst.remedy if worst else ""
             if remedy not in ("", INTERRUPTED) and (way_out := self.find_action(remedy)):
                 actions.append(way_out)
@@ -205,14 +211,36 @@ class EtcdtuiApp(AppActions):
 
     def on_mount(self) -> None:
         """Defer the rest of the startup until after the first frame."""
-        self.call_after_refresh(self._begin)
+        self.call_after_refresh(self._after_first_frame)
 
-    def _begin(self) -> None:
-        resume_collecting()
+    def _after_first_frame(self) -> None:
         self._cleanups = [
             self.exit_on_signal(),
             report_crashes(lambda text: self.session.note(Severity.CRITICAL, text, "provider")),
         ]
+        if self._import_provider is None:
+            self._import_and_begin()
+            return
+
+        self._import_provider()
+        self._show_first_poll()
+        self.call_after_refresh(self._import_and_begin)
+
+    def _show_first_poll(self) -> None:
+        """Connect and poll, and show the state if it arrives at once. `_begin` takes the results."""
+        since = time.monotonic()
+        if self._prepare is not None:
+            self._prepare = self.session.tasks.submit("prepare", self._prepare).result
+        self.session.poll_early(since, FIRST_POLL_WAIT)
+        self.main.show(self.session.state())
+
+    def _import_and_begin(self) -> None:
+        import_everything(self._profiles)
+        resume_collecting()
+        self._begin()
+        self.call_later(self.release_input)
+
+    def _begin(self) -> None:
         self._bind_actions()
         self.set_interval(1.0, self._show_preparing_clock)
         if self._prompter is not None:
@@ -286,8 +314,8 @@ class EtcdtuiApp(AppActions):
             session.keep_history()
             session.start_background_tasks()
         session.start(since)
+        session.end_quick_start()
         if is_new:
-            # It imports all checks, which the first poll need not wait for.
             session.diagnosis.watch_remedies()
 
     def on_unmount(self) -> None:
@@ -451,7 +479,7 @@ def run_console(app: EtcdtuiApp) -> int:
 class BrowserApp(EtcdtuiApp):
     """Opens the key browser and exits when the browser is closed."""
 
-    CSS = "Sheet #sheet { margin: 0; }"
+    CSS = EtcdtuiApp.CSS + "Sheet #sheet { margin: 0; }"
     """The browser fills the screen, to hide the header with the cluster health."""
     HAS_PALETTE = False
     warnings: tuple[str, ...] = ()

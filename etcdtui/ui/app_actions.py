@@ -14,6 +14,7 @@ from textual.worker import Worker
 
 from etcdtui.config.profiles import UiSettings
 from etcdtui.model.cluster import EndpointRow, RunState
+from etcdtui.model.health import Finding, Instruction, Remedy
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.column_choice import ColumnChoice
 from etcdtui.model.views.tables import status_columns
@@ -30,17 +31,16 @@ from etcdtui.ui.screens.main import MainScreen
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.textual_patches.terminal import Terminal
 from etcdtui.ui.threads import post, run
+from etcdtui.ui.vacancy import VacancyWatch
 from etcdtui.ui.widgets.column_store import remember
 lazy from etcdtui.config.remote import KubeProfile, SshProfile
 lazy from etcdtui.model.findings import findings
-lazy from etcdtui.model.health import Finding, Instruction, Remedy
 lazy from etcdtui.model.views.diagnosis import overview_of
 lazy from etcdtui.model.views.fleet import ClusterSummary
 lazy from etcdtui.ops.command_lines import remedy_line
 lazy from etcdtui.ops.engine.action import Action
 lazy from etcdtui.ops.engine.plan import Plan, Result
 lazy from etcdtui.ops.registry import ACTIONS
-lazy from etcdtui.ops.shortcuts import SHORTCUTS, Shortcut
 lazy from etcdtui.providers.setup.vacancy import Vacancy
 lazy from etcdtui.runtime.fleet import Fleet
 lazy from etcdtui.ui.custom_commands import start_own_command
@@ -60,7 +60,6 @@ lazy from etcdtui.ui.screens.quit import LeavePanel, keepers
 lazy from etcdtui.ui.screens.text import ListSheet
 lazy from etcdtui.ui.screens.values import ValuesScreen
 lazy from etcdtui.ui.suggested import Offers, undelete_options
-lazy from etcdtui.ui.vacancy import VacancyWatch
 lazy from etcdtui.ui.widgets.logfeed import LogFeed, MergedFeed
 
 REFRESH_INTERVALS = (0.2, 0.5, 1.0, 2.0, 5.0, 10.0, 30.0, 60.0)
@@ -68,7 +67,7 @@ REFRESH_INTERVALS = (0.2, 0.5, 1.0, 2.0, 5.0, 10.0, 30.0, 60.0)
 
 
 class AppActions(Console):
-    """Implements the actions in the key table. Panels are imported when they are first opened."""
+    """Implements the actions in the key table. Panels are imported after the first frame."""
 
     HAS_PALETTE: ClassVar[bool] = True
     """Whether the palette opens from lists. Running one of its entries closes them."""
@@ -85,18 +84,12 @@ class AppActions(Console):
     """Set if the console has exited so that the wizard can open with this profile's hosts or namespace."""
     keys: dict[str, str]
     """The current key bindings by binding ID."""
-    load_actions: Callable[[], tuple[Action, ...]]
-    shortcuts: Sequence[Shortcut | Action] = ()
-    """The available actions that have a key."""
+    actions: tuple[Action, ...] = ()
+    """The available actions."""
     theme_names: list[str]
     settings: UiSettings
     child: Worker[None] | None = None
     """The task of the custom command that is running in the terminal, or ran last."""
-
-    @property
-    def actions(self) -> tuple[Action, ...]:
-        """The available actions. The first use imports all planners."""
-        return self.load_actions()
 
     def clear_notifications(self) -> None:
         """Also remove their holders. Textual leaves those behind, and each hides a line of the next one."""
@@ -248,10 +241,8 @@ class AppActions(Console):
         elif action_id == "bootstrap" and (vacancy := self.vacancy.found) and self._needs_wizard(vacancy):
             self.wizard_for = vacancy.profile
             self.leave()
-        elif self.flow.has_planners:
-            self._perform(action_id, row, offered)
         else:
-            self.flow.load_planners(action_id, partial(self._perform, action_id, row, offered))
+            self._perform(action_id, row, offered)
 
     def _needs_wizard(self, vacancy: Vacancy) -> bool:
         return vacancy.profile.bootstrap is None and not self.session.read_only
@@ -313,11 +304,9 @@ class AppActions(Console):
         if finding is not None:
             self.action_perform(finding.remedy, finding.row, finding.remedies)
 
-    def find_action(self, action_id: str) -> Shortcut | Action | None:
-        """Return an available action. Only an action without a key needs the planners to be imported."""
-        has_key = any(shortcut.id == action_id for shortcut in SHORTCUTS)
-        actions = self.shortcuts if has_key else self.actions
-        return next((action for action in actions if action.id == action_id), None)
+    def find_action(self, action_id: str) -> Action | None:
+        """Return an available action."""
+        return next((action for action in self.actions if action.id == action_id), None)
 
     def fix_label(self, finding: Finding) -> str:
         action = self.find_action(finding.remedy)

@@ -1,24 +1,26 @@
 """The interface of the console application that its screens use."""
 
 from collections.abc import Callable, Sequence
-from typing import Any, cast
+from typing import TYPE_CHECKING, Any, cast
 
 from textual.events import Event as InputEvent
 from textual.events import Key
 from textual.screen import Screen
 
 from etcdtui.model.cluster_names import with_short_name
+from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.member_names import MemberNames
 from etcdtui.runtime.session import Session
+from etcdtui.suggestions import Command
 from etcdtui.ui.input import InputApp
 from etcdtui.ui.rendering.spans import Line, Span, folded
 from etcdtui.ui.screens.main import MainScreen
 from etcdtui.ui.screens.panel import Panel
-lazy from etcdtui.model.health import Finding, Remedy
-lazy from etcdtui.ops.engine.action import Action
-lazy from etcdtui.ops.engine.plan import Plan, Result
-lazy from etcdtui.suggestions import Command
+
+if TYPE_CHECKING:
+    from etcdtui.ops.engine.action import Action
+    from etcdtui.ops.engine.plan import Plan, Result
 
 MAX_TOAST_LINES = 5
 """A longer text needs a panel. console.tcss leaves room for these lines and a title."""

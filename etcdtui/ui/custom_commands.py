@@ -12,8 +12,8 @@ from collections.abc import Mapping
 from typing import Any
 from urllib.parse import urlsplit
 
+from textual.app import App
 from textual.worker import Worker
-lazy from textual.app import App
 
 from etcdtui.config.profiles import OwnCommand
 from etcdtui.debug_log import suppress
@@ -22,7 +22,7 @@ from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize
 from etcdtui.polling import wait_until
-lazy from etcdtui.ui.console import Console
+from etcdtui.ui.console import Console
 
 _SAFE = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.:@-]*")
 """Allowed placeholder values. Excludes options, paths and characters that a remote shell would interpret."""

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import sys
 import threading
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
@@ -11,16 +10,18 @@ from typing import TYPE_CHECKING, Any
 
 from etcdtui.errors import AlreadyDone, EtcdtuiError, OptionNeeded, UsageError
 from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.health import Remedy
+from etcdtui.model.notes import Note, Topic, task
 from etcdtui.model.text import sanitize
+from etcdtui.providers.progress import LISTENER
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import Command
 from etcdtui.ui.console import Console
 from etcdtui.ui.rendering.spans import Span
+from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.threads import post, run
 from etcdtui.ui.widgets.listing import text_of
 from etcdtui.ui.widgets.waits import Wait
-lazy from etcdtui.model.health import Remedy
-lazy from etcdtui.model.notes import Note, Topic, task
 lazy from etcdtui.ops.engine.action import Prompt
 lazy from etcdtui.ops.engine.answers import Answer
 lazy from etcdtui.ops.engine.drafts import DRAFT_LISTENER
@@ -29,7 +30,6 @@ lazy from etcdtui.ops.engine.resume import InterruptedPlan
 lazy from etcdtui.ops.engine.runner import Progress
 lazy from etcdtui.ops.registry import follow_up
 lazy from etcdtui.ops.shared.cleanup.survey import describe_remaining
-lazy from etcdtui.providers.progress import LISTENER
 lazy from etcdtui.ui.rendering.result_lines import result_lines
 lazy from etcdtui.ui.screens.action import (
     Approval,
@@ -41,7 +41,6 @@ lazy from etcdtui.ui.screens.action import (
     QuitPanel,
     Review,
 )
-lazy from etcdtui.ui.screens.panel import Panel
 lazy from etcdtui.ui.widgets.preview import Preview
 
 if TYPE_CHECKING:
@@ -87,17 +86,6 @@ class ActionFlow:
         """Called with the result of the next plan."""
         self.suggested: Sequence[Note] = ()
         """The notes of the last result or refusal. The palette offers their commands."""
-
-    @property
-    def has_planners(self) -> bool:
-        return "etcdtui.runtime.actions" in sys.modules
-
-    def load_planners(self, action_id: str, then: Callable[[], object]) -> None:
-        """Import the planners in a task, so that the first action's key also changes the screen at once."""
-        titles = {shortcut.id: shortcut.title for shortcut in self._session.shortcuts()}
-        self._prepare(
-            titles.get(action_id, action_id), self._session.actions, lambda _: then(), self._refused
-        )
 
     def begin(
         self, action: Action, row: EndpointRow | None, options: Mapping[str, str] | None = None

@@ -2,6 +2,7 @@
 
 import time
 from collections.abc import Callable
+from typing import TYPE_CHECKING
 
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.events import Event, Severity
@@ -9,7 +10,9 @@ from etcdtui.model.text import duration
 from etcdtui.runtime.session import Session
 from etcdtui.ui.console import Console
 from etcdtui.ui.threads import run
-lazy from etcdtui.runtime.monitoring.history import History
+
+if TYPE_CHECKING:
+    from etcdtui.runtime.monitoring.history import History
 
 _Choose = Callable[["History", float], float | None]
 _Moment = tuple[float, ClusterState, tuple[Event, ...]]

@@ -57,6 +57,8 @@ class InputApp(App[ReturnType]):
         """Work that belongs to no cluster."""
         self._inputs: deque[Event] = deque()
         self._handling = False
+        self.holds_input = False
+        """Whether input is only queued, until `release_input`."""
         self._pressed_at = float("-inf")
         self._hidden: Panel[object] | None = None
         """The guarded panel that the terminal has not drawn yet."""
@@ -135,12 +137,18 @@ class InputApp(App[ReturnType]):
                 event = Key(*ESCAPE)
             lost_terminal.mark_seen()
             self._inputs.append(event)
-            if not self._handling:
+            if not self._handling and not self.holds_input:
                 await self._handle_next()
         else:
             if isinstance(event, Resize) and isinstance(self._driver, Terminal):
                 self._driver.forget()
             await super().on_event(event)
+
+    async def release_input(self) -> None:
+        """Handle the input that has arrived while `holds_input` was set."""
+        self.holds_input = False
+        if not self._handling:
+            await self._handle_next()
 
     async def _handle_next(self) -> None:
         """Handle the next input that is not discarded; continue once all widgets have processed it."""

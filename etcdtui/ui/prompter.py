@@ -1,17 +1,17 @@
 """Lets background threads prompt the user in the console, for example for a host password.
 
-A provider gets its prompter before Textual is imported, so the screens are imported on first use.
+A provider gets its prompter before Textual is imported. A thread uses the lazy names only after `attach`.
 """
 
 import threading
 from collections.abc import Callable, Sequence
 from typing import Any
 
-lazy from textual.app import App
+from textual.app import App
 
-lazy from etcdtui.ui.screens.panel import Panel
+from etcdtui.ui.screens.panel import Panel
+from etcdtui.ui.threads import post
 lazy from etcdtui.ui.screens.prompts import ChoicePanel, HostKeyPanel, SecretPanel
-lazy from etcdtui.ui.threads import post
 
 
 class ConsolePrompter:

@@ -8,10 +8,10 @@ from functools import partial
 
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.events import Event, Severity
-from etcdtui.providers.setup.vacancy import Vacancy, find_vacancy
 from etcdtui.runtime.session import Session
 from etcdtui.ui.console import Console
 from etcdtui.ui.threads import run
+lazy from etcdtui.providers.setup.vacancy import Vacancy, find_vacancy
 
 SEARCH_INTERVAL = 5.0
 """Seconds between two searches while the polls have nothing new."""

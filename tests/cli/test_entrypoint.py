@@ -42,7 +42,8 @@ def test_table_borders_match_etcdctl() -> None:
 def test_internal_error_prints_one_line_and_writes_a_crash_report(cli: Cli) -> None:
     """This must also work if the locale's encoding cannot represent the error message."""
     script = (
-        "import etcdtui.cli.entrypoint as e; e.COMMANDS['themes'] = '\\u2192:x'; exit(e.main(['themes']))"
+        "import etcdtui.cli.entrypoint as e; e.COMMANDS['themes'] = lambda: __import__('\\u2192');"
+        "exit(e.main(['themes']))"
     )
     env = cli.environ(LC_ALL="C", PYTHONUTF8="0", PYTHONCOERCECLOCALE="0")
     done = subprocess.run(

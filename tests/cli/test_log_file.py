@@ -1,5 +1,6 @@
 """The flag --log-file and its environment variable."""
 
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -81,7 +82,7 @@ def test_log_has_neither_the_password_of_a_host_nor_missing_key_files(cli, tmp_p
 
 
 def test_internal_error_is_logged(cli: Cli, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setitem(entrypoint.COMMANDS, "themes", "offline:missing")
+    monkeypatch.setitem(entrypoint.COMMANDS, "themes", partial(getattr, entrypoint, "missing"))
     cli.here("themes", "--log-file", str(tmp_path / "log"))
     *_, error, last = (tmp_path / "log").read_text().splitlines()
     assert "internal error: AttributeError at cli.entrypoint:" in error

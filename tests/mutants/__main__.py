@@ -171,7 +171,7 @@ class Mutants:
         writer.close()
         results, imported = reader.recv()
         os.waitpid(pid, 0)
-        # Otherwise each mutant would repeat the deferred imports.
+        # Otherwise each mutant would repeat the lazy imports.
         for name in imported:
             if name.startswith("etcdtui."):
                 importlib.import_module(name)

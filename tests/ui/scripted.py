@@ -357,11 +357,11 @@ class ScriptedSession(Session):
     def diagnose(self, told: Callable[[EndpointHealth], object] = bool, **_: object) -> HealthReport:
         return self.check_health(told=told)
 
+    def end_quick_start(self) -> None:
+        pass
+
     def actions(self) -> tuple[Action, ...]:
         return () if self.read_only else ACTIONS
-
-    def shortcuts(self):
-        return [action for action in self.actions() if action.key]
 
     def prepare(
         self, action_id: str, row: EndpointRow | None = None, options: Mapping[str, Any] | None = None

@@ -15,6 +15,7 @@ from etcdtui.cli import command_signals
 from etcdtui.cli.commands import bootstrap
 from etcdtui.cli.consent import consent_of, how_to_waive
 from etcdtui.cli.fleet import Reply, Stop, run_on_each
+from etcdtui.cli.output.live_output import LivePlan
 from etcdtui.cli.output.plan_output import PlanLines
 from etcdtui.cli.output.printing import can_ask, can_redraw, confirm, print_error
 from etcdtui.cli.output.results import print_json, print_outcome
@@ -47,7 +48,6 @@ from etcdtui.runtime.session import Session
 from etcdtui.suggestions import Command
 from etcdtui.user_files import user_path
 lazy from etcdtui.cli.commands.launch import bootstrap_wizard
-lazy from etcdtui.cli.output.live_output import LivePlan
 
 
 def act(args: argparse.Namespace) -> int:

@@ -11,6 +11,7 @@ from etcdtui.cli.target import choose, read_config
 from etcdtui.errors import UsageError
 from etcdtui.runtime.monitoring.alert_targets import AlertTarget, targets_of
 from etcdtui.runtime.monitoring.payload import TargetAnswer, payload_of
+from etcdtui.runtime.preload import import_apprise
 from etcdtui.tasks import parallel
 
 _TEST_MESSAGE = "this is a test of the alerts; no action is needed"
@@ -23,6 +24,8 @@ def send_test(args: argparse.Namespace) -> int:
     if not targets:
         raise UsageError(f"{profile.name} has no alert target", "set on_finding in its profile")
 
+    if profile.on_finding.apprise:
+        import_apprise()
     answers = parallel("alerts", partial(_test, profile.name), targets)
     results = [(f"on_finding.{target.name}", answer) for target, answer in zip(targets, answers, strict=True)]
 

@@ -26,12 +26,13 @@ from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.actions.access import auth
 from etcdtui.providers.base import Prompter, Provider
 from etcdtui.providers.factory import DEFAULT_STATEFULSET_NAME, open_provider
+from etcdtui.providers.kube.bootstrap.manifests import Manifests
 from etcdtui.providers.kube.connection.kubeconfig import namespace_of
 from etcdtui.providers.setup.bootstrap import PreflightResult
+from etcdtui.providers.ssh.bootstrap import member_setup
 from etcdtui.runtime import adoption, console_signals
-lazy from etcdtui.providers.kube.bootstrap.manifests import Manifests
-lazy from etcdtui.providers.ssh.bootstrap import member_setup
-lazy from etcdtui.ui.prompter import ConsolePrompter
+from etcdtui.runtime.preload import import_everything
+from etcdtui.ui.prompter import ConsolePrompter
 lazy from etcdtui.ui.wizard.app import WizardApp
 
 NAMESPACE = "default"
@@ -129,6 +130,7 @@ def _run_wizard(args: argparse.Namespace, first: Draft) -> Profile | None:
     config = read_config(args, required=False)
     file = find_file(args.config)[0]
     check_writable(file)
+    import_everything(config.profiles.values())
     prompter = ConsolePrompter()
     with (
         console_signals.handle_signals(),

@@ -5,17 +5,16 @@ import sys
 import time
 from collections.abc import Callable
 from functools import partial
-from importlib import import_module
 
+from etcdtui.cli.fleet import Reply, run_on_each
+from etcdtui.cli.output.diagnosis import Diagnosis, objects_of, one_line, print_diagnosis, summarize
+from etcdtui.cli.output.diagnosis_page import print_page
 from etcdtui.cli.output.printing import progress_line
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config, target_arguments
+from etcdtui.runtime.diagnosis.sources import find_slow_clients
+from etcdtui.runtime.diagnosis.writers import find_most_written
 from etcdtui.runtime.session import Session
-lazy from etcdtui.cli.fleet import Reply, run_on_each
-lazy from etcdtui.cli.output.diagnosis import Diagnosis, objects_of, one_line, print_diagnosis, summarize
-lazy from etcdtui.cli.output.diagnosis_page import print_page
-lazy from etcdtui.runtime.diagnosis.sources import find_slow_clients
-lazy from etcdtui.runtime.diagnosis.writers import find_most_written
 
 METRICS_INTERVAL = 0.5
 """Seconds between two scrapes of the metrics. Disk latency is computed from their difference."""
@@ -42,7 +41,6 @@ def _diagnose(args: argparse.Namespace, session: Session, show: Callable[[str], 
     session.settled()
     until = time.monotonic() + args.watch
     show(f"watching the members for {args.watch:g} s, and checking the nodes")
-    import_module("etcdtui.cli.output.diagnosis")  # during the watch, not after it
     report = session.diagnosis.run(
         lambda _: show("checking health and logs"), compare_data=args.data, watch_until=until
     )

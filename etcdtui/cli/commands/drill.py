@@ -16,7 +16,7 @@ from etcdtui.providers.local.cluster_file import CLUSTER_FILE
 from etcdtui.providers.local.demo import attach_demo
 from etcdtui.runtime.demo.drills import DRILLS, Attempt, stage
 from etcdtui.runtime.session import Session
-lazy from etcdtui.ui.app import EtcdtuiApp, run_console
+from etcdtui.ui.app import EtcdtuiApp, run_console
 
 NAME = "drill"
 """The name of the cluster."""

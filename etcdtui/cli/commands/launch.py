@@ -27,16 +27,17 @@ from etcdtui.config.profiles import Config, LocalProfile, Profile, UiSettings
 from etcdtui.debug_log import suppress
 from etcdtui.errors import UsageError
 from etcdtui.model.text import plural
-from etcdtui.providers.factory import open_for_console, stop_local
-from etcdtui.runtime import console_signals, startup
+from etcdtui.providers.factory import import_provider, open_for_console, stop_local
+from etcdtui.runtime import console_signals
 from etcdtui.runtime.session import Session
+from etcdtui.ui.app import EtcdtuiApp, run_console
 from etcdtui.ui.prompter import ConsolePrompter
 lazy from etcdtui.cli.commands.bootstrap import wizard, wizard_from
 lazy from etcdtui.config.remote import KubeProfile, SshProfile
 lazy from etcdtui.providers.discovery import search, with_this_host
+lazy from etcdtui.runtime import startup
 lazy from etcdtui.runtime.demo.samples import run_client
 lazy from etcdtui.runtime.fleet import Fleet, NoCluster
-lazy from etcdtui.ui.app import EtcdtuiApp, run_console
 
 HEAD_START = 0.3
 """Maximum seconds that the first frame waits for the connections to be started."""
@@ -162,14 +163,16 @@ def _open(
     cluster = open_for_console(profile, ask=ask, prompter=prompter, chooser=prompter)
     with Cleanup() as cleanup:
         cleanup.finish(cluster.finish)
-        session = Session.of(cluster.provider, profile, settings)
+        session = Session.of(cluster.provider, profile, settings, quick=True)
         cleanup.close(session.close)
-        # The logins then proceed while Textual is imported. A prompt waits until the console runs.
-        wait([session.tasks.spawn("connect", cluster.provider.observer.start_connecting)], HEAD_START)
+        if profile.kind == "ssh":
+            # The logins then proceed while Textual is imported. A prompt waits until the console runs.
+            import_provider(profile)
+            wait([session.tasks.spawn("connect", cluster.provider.observer.start_connecting)], HEAD_START)
         session.target = shlex.join(_target(args, config, profile, is_new=begin == "bootstrap"))
         launched = session.watch_plans().expect_launch() if cluster.starts else lambda: None
 
-        def prepare() -> str:
+        def start_nodes() -> str:
             try:
                 line = startup.prepare(cluster)
                 if getattr(args, "sample_data", False):
@@ -186,11 +189,14 @@ def _open(
         app = EtcdtuiApp(
             session,
             settings,
-            prepare=prepare if cluster.prepare is not None else None,
+            prepare=start_nodes if cluster.starts else cluster.prepare,
             prompter=prompter,
             begin=begin,
             fleet=fleet,
             demo=args.command == "demo",
+            profiles=[profile, *config.profiles.values()],
+            # Starting nodes needs the stored plans, and so the other imports.
+            import_provider=None if cluster.starts else partial(import_provider, profile),
         )
         code = _run(app)
     return code, cluster.instead()
@@ -211,7 +217,7 @@ def _list(args: argparse.Namespace, config: Config, profiles: Sequence[Profile])
     prompter = ConsolePrompter()
     with Cleanup() as cleanup:
         # A placeholder session behind the list, until a cluster is opened.
-        placeholder = Session(NoCluster(), profile="")
+        placeholder = Session(NoCluster(), profile="", quick=True)
         cleanup.close(placeholder.close)
 
         def fleet() -> Fleet:
@@ -221,7 +227,14 @@ def _list(args: argparse.Namespace, config: Config, profiles: Sequence[Profile])
                 cleanup.close(search(listed, clusters.add, log_in=args.all).close)
             return clusters
 
-        app = EtcdtuiApp(placeholder, config.ui, prompter=prompter, fleet=fleet, from_list=True)
+        app = EtcdtuiApp(
+            placeholder,
+            config.ui,
+            prompter=prompter,
+            fleet=fleet,
+            from_list=True,
+            profiles=[*config.profiles.values()],
+        )
         return _run(app)
 
 

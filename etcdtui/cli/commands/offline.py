@@ -16,8 +16,8 @@ from etcdtui.config.yaml_tree import did_you_mean
 from etcdtui.errors import ConfigError, UsageError
 from etcdtui.model.cluster_names import shorten_stored
 from etcdtui.model.text import plural, sanitize
+from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ui.themes import available_themes
-lazy from etcdtui.ops.engine.records.audit import AuditLog
 
 _AUDIT_HEADINGS = (
     Heading("time"),

@@ -16,14 +16,17 @@ from etcdtui.cli.target import choose, choose_several, read_config, settings_for
 from etcdtui.config.profiles import Config, Profile
 from etcdtui.debug_log import suppress
 from etcdtui.errors import UsageError
+from etcdtui.runtime.monitoring.exporter import exporting
 from etcdtui.runtime.monitoring.recorder import Opener, Recorder
-lazy from etcdtui.runtime.monitoring.exporter import exporting
+from etcdtui.runtime.preload import import_for_profiles
 
 
 def record(args: argparse.Namespace) -> int:
     config = read_config(args)
     several = choose_several(args, config)
     profiles = several or (choose(args, config),)
+    with command_signals.deferred_signals():
+        import_for_profiles(profiles)
     recorders = {profile.name: Recorder(profile, _write, args.defrag_every) for profile in profiles}
 
     with contextlib.ExitStack() as stack:

@@ -13,6 +13,8 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from etcdtui.cli.etcdctl.cluster import select
+from etcdtui.cli.fleet import Reply, run_on_each
+from etcdtui.cli.output.live_output import transfer_bar
 from etcdtui.cli.output.printing import can_redraw, confirm, print_error
 from etcdtui.cli.output.results import Output, print_json, print_outcome
 from etcdtui.cli.output.table import Heading, print_table
@@ -32,8 +34,10 @@ from etcdtui.model.cluster_names import shorten_stored
 from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import plural, sanitize, si_bytes
+from etcdtui.ops.engine.retry import retry_during_transition
 from etcdtui.ops.shared.backups import retention, save_snapshot
 from etcdtui.ops.shared.backups.address import is_address
+from etcdtui.ops.shared.backups.local_copies import locate
 from etcdtui.ops.shared.backups.snapshots import (
     Saved,
     default_location,
@@ -47,10 +51,6 @@ from etcdtui.runtime.identify import note_process
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import Command
 from etcdtui.user_files import user_path
-lazy from etcdtui.cli.fleet import Reply, run_on_each
-lazy from etcdtui.cli.output.live_output import transfer_bar
-lazy from etcdtui.ops.engine.retry import retry_during_transition
-lazy from etcdtui.ops.shared.backups.local_copies import locate
 
 _HEADINGS = (
     Heading("snapshot"),

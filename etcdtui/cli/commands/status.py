@@ -6,6 +6,7 @@ import dataclasses
 import sys
 from functools import partial
 
+from etcdtui.cli.command_signals import deferred_signals
 from etcdtui.cli.output.page import print_wrapped_error
 from etcdtui.cli.output.printing import print_error
 from etcdtui.cli.output.results import print_json
@@ -22,7 +23,9 @@ from etcdtui.cli.target import (
     terminal_prompter,
 )
 from etcdtui.errors import NotOffered
+from etcdtui.imports import resolve_lazy_imports
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.health import Finding, HealthReport
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize
 from etcdtui.model.verdict import judge
@@ -34,15 +37,14 @@ from etcdtui.model.views.tables import (
     status_objects,
 )
 from etcdtui.providers.factory import open_provider
+from etcdtui.runtime.session import Session
 from etcdtui.suggestions import Command
 lazy from etcdtui.cli.fleet import Reply, run_on_each, status_of
 lazy from etcdtui.cli.output.health import print_health_page, print_lines
 lazy from etcdtui.model.findings import combine
 lazy from etcdtui.model.findings.notes import details_of
 lazy from etcdtui.model.findings.rules import manual_of, unchecked
-lazy from etcdtui.model.health import Finding, HealthReport
 lazy from etcdtui.runtime.diagnosis.storage import with_storage
-lazy from etcdtui.runtime.session import Session
 
 
 def _verdict(messages: list[str], state: ClusterState) -> int:
@@ -57,7 +59,7 @@ def status(args: argparse.Namespace) -> int:
     config = read_config(args)
     if profiles := choose_several(args, config):
         return status_of(profiles, args)
-    with opened(args, config, judging=True) as session:
+    with opened(args, config, judging=True, quick=True) as session:
         state = session.check_data(session.settled())
     if args.output == "json":
         print_json(status_objects(state))
@@ -81,7 +83,7 @@ def _print_status(args: argparse.Namespace, state: ClusterState) -> None:
 
 
 def members(args: argparse.Namespace) -> int:
-    with opened(args) as session:
+    with opened(args, quick=True) as session:
         state = session.settled()
     if args.output == "json":
         print_json(member_objects(state))
@@ -95,6 +97,8 @@ def members(args: argparse.Namespace) -> int:
 
 
 def health(args: argparse.Namespace) -> int:
+    with deferred_signals():
+        resolve_lazy_imports(__name__)
     config = read_config(args)
     if profiles := choose_several(args, config):
         return run_on_each(profiles, args, partial(_health_reply, args), judging=True)

@@ -10,6 +10,7 @@ from dataclasses import replace
 from functools import cache, partial
 from typing import Any, NamedTuple
 
+from etcdtui.cli.commands.actions import decide
 from etcdtui.cli.output.results import print_json, print_outcome
 from etcdtui.cli.output.table import MAX_KEY_PADDING, Heading, print_table, print_text
 from etcdtui.cli.parsing import arguments
@@ -22,6 +23,7 @@ from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.kubernetes.keys import ROOTS, group_of
 from etcdtui.model.text import plural, sanitize, si_bytes
+from etcdtui.ops.actions.recovery.salvage_file import readable_keys
 from etcdtui.ops.actions.undelete.deletions import Deletion, before_terminating, deletion_json, format_time
 from etcdtui.ops.actions.undelete.export import write_files
 from etcdtui.ops.actions.undelete.plan import discard, prepare
@@ -41,8 +43,6 @@ from etcdtui.runtime.keys.browser import was_compacted
 from etcdtui.runtime.keys.revisions import MOMENT, ClusterMoment, find_revision, open_source
 from etcdtui.runtime.session import Session
 from etcdtui.user_files import user_path
-lazy from etcdtui.cli.commands.actions import decide
-lazy from etcdtui.ops.actions.recovery.salvage_file import readable_keys
 
 
 def add_commands(commands: Any) -> None:

@@ -5,19 +5,19 @@ import contextlib
 import os
 import time
 from collections.abc import Callable, Collection, Iterator
-from importlib import import_module
 from typing import Any
 
 from etcdtui import paths
+from etcdtui.cli.command_signals import deferred_signals
 from etcdtui.cli.etcdctl.lines import BAD_CONNECTION, ERROR, LineError
 from etcdtui.cli.output.printing import print_error
-from etcdtui.cli.session import profile_instead
 from etcdtui.cli.target import (
     FROM_VARIABLE,
     announce_cluster,
     ask_password,
     choose,
     means_kubernetes,
+    profile_instead,
     read_config,
     terminal_prompter,
 )
@@ -29,9 +29,9 @@ from etcdtui.etcd.api import EtcdWriter, Verbatim
 from etcdtui.etcd.errors import may_have_happened, verbatim_message
 from etcdtui.exit_codes import REFUSED
 from etcdtui.model.text import plural, sanitize
+from etcdtui.ops.engine.records.audit import AuditLog, Phase, Record
 from etcdtui.providers.base import Provider
-from etcdtui.providers.factory import open_provider
-lazy from etcdtui.ops.engine.records.audit import AuditLog, Phase, Record
+from etcdtui.providers.factory import import_provider, open_provider
 
 DEFAULT_ENDPOINTS = ("127.0.0.1:2379",)
 CONNECT_TIMEOUT = 20.0
@@ -101,14 +101,14 @@ class SelectedCluster:
     """The cluster selected by a command line. Its endpoints are tried in order until one responds."""
 
     def __init__(self, args: argparse.Namespace) -> None:
-        # Import in the main thread, and before a timeout starts.
-        import_module("etcdtui.etcd.rpc.client")
         config = read_config(args)
         _select(args, config)
         self.profile: Profile = choose(args, config)
         self.read_only = self.profile.read_only or config.ui.read_only
         self.timeout: float = args.timeout or self.profile.timeout or COMMAND_TIMEOUT
         self._ask = ask_password()
+        with deferred_signals():
+            import_provider(self.profile)
         self.provider: Provider = open_provider(self.profile, ask=self._ask, prompter=terminal_prompter())
         self._connections: dict[str, EtcdWriter] = {}
         self._asked: tuple[str, ...] = getattr(args, "asked", None) or ()

@@ -7,12 +7,12 @@ from collections.abc import Iterator
 from functools import partial
 from typing import Any
 
+from etcdtui.cli.etcdctl import deletion
 from etcdtui.cli.etcdctl.cluster import opened
 from etcdtui.cli.etcdctl.go_text import quoted, truth
 from etcdtui.cli.etcdctl.lines import BAD_ARGUMENTS, BAD_FEATURE, ERROR, LineError, expect
 from etcdtui.cli.etcdctl.output import Texts, encoded, form_of, header, show, write
 from etcdtui.etcd.values import prefix_end
-lazy from etcdtui.cli.etcdctl import deletion
 
 _TARGETS = {"": 0, "KEY": 0, "VERSION": 1, "CREATE": 2, "MODIFY": 3, "VALUE": 4}
 _ORDERS = {"": 0, "ASCEND": 1, "DESCEND": 2}

@@ -52,8 +52,6 @@ class Line(NamedTuple):
 
     usage: str
     help: str
-    run: str
-    """The handler, as ``module:function`` in this package."""
     example: str
     flags: tuple[Flag, ...] = ()
 
@@ -73,7 +71,7 @@ _DELETION = (
 
 LINES: Mapping[str, Line] = {
     "get": Line(
-        "KEY [RANGE_END]", "print a key or a range of keys", "keys:get",
+        "KEY [RANGE_END]", "print a key or a range of keys",
         "get /config --prefix --profile prod",
         (_PREFIX, _FROM_KEY, _REV, _CONSISTENCY,
          ("--keys-only", bool, "print no values"),
@@ -89,7 +87,7 @@ LINES: Mapping[str, Line] = {
          ("--stream", bool, "accepted for compatibility; has no effect")),
     ),
     "put": Line(
-        "KEY [VALUE]", "write a key; the value can be read from standard input", "keys:put",
+        "KEY [VALUE]", "write a key; the value can be read from standard input",
         "put /config/mode on --profile prod",
         (_PREV_KV,
          ("--lease", str, "ID of the lease to attach the key to"),
@@ -97,49 +95,49 @@ LINES: Mapping[str, Line] = {
          ("--ignore-lease", bool, "keep the lease")),
     ),
     "del": Line(
-        "KEY [RANGE_END]", "delete a key or a range of keys", "keys:delete",
+        "KEY [RANGE_END]", "delete a key or a range of keys",
         "del /config/mode --profile prod",
         (_PREFIX, _FROM_KEY, _PREV_KV, ("--range", bool, "with RANGE_END: skip the 2 s delay"), *_DELETION),
     ),
     "txn": Line(
-        "", "run a transaction from standard input", "transactions:txn", "txn --interactive --profile prod",
+        "", "run a transaction from standard input", "txn --interactive --profile prod",
         (("--interactive,-i", bool, "prompt for each part"), *_DELETION),
     ),
     "watch": Line(
-        "[KEY [RANGE_END]] [-- COMMAND ...]", "print changes of keys as they happen", "watching:watch",
+        "[KEY [RANGE_END]] [-- COMMAND ...]", "print changes of keys as they happen",
         "watch /config --prefix --profile prod",
         (_PREFIX, _PREV_KV, _REV,
          ("--progress-notify", bool, "print the revision periodically while nothing changes"),
          ("--interactive,-i", bool, "read `watch` lines from standard input")),
     ),
     "compaction": Line(
-        "REVISION", "discard the history before a revision", "keys:compaction",
+        "REVISION", "discard the history before a revision",
         "compaction 12345 --profile prod",
         (("--physical", bool, "wait until old revisions are deleted from the database"),),
     ),
     "lease": Line(
-        "grant TTL | revoke ID | timetolive ID | list | keep-alive ID", "manage leases", "leases:lease",
+        "grant TTL | revoke ID | timetolive ID | list | keep-alive ID", "manage leases",
         "lease list --profile prod",
         (("--keys", bool, "timetolive: print the attached keys"),
          ("--once", bool, "keep-alive: renew the lease once and exit")),
     ),
     "endpoint": Line(
-        "status | health | hashkv", "print the status, health or hash of endpoints", "endpoints:endpoint",
+        "status | health | hashkv", "print the status, health or hash of endpoints",
         "endpoint status --cluster -w table --profile prod",
         (_CLUSTER, _REV),
     ),
     "member": Line(
         "list | add NAME | remove ID | update ID | promote ID", "change the member list only",
-        "members:member", "member list -w table --profile prod",
+        "member list -w table --profile prod",
         (_PEER_URLS, _CONSISTENCY, ("--learner", bool, "add: as a learner")),
     ),
-    "alarm": Line("list | disarm", "print or disarm alarms", "members:alarm", "alarm list --profile prod"),
+    "alarm": Line("list | disarm", "print or disarm alarms", "alarm list --profile prod"),
     "auth": Line(
-        "enable | disable | status", "manage authentication", "users:auth", "auth status --profile prod",
+        "enable | disable | status", "manage authentication", "auth status --profile prod",
     ),
     "user": Line(
         "list | get NAME | add NAME | delete NAME | passwd NAME | grant-role NAME ROLE | "
-        "revoke-role NAME ROLE", "manage etcd's users", "users:user", "user list --profile prod",
+        "revoke-role NAME ROLE", "manage etcd's users", "user list --profile prod",
         (("--interactive", bool, "=false: read the password from standard input"),
          ("--new-user-password", str, "add: the password"),
          ("--no-password", bool, "add: allow only certificate authentication"),
@@ -148,12 +146,12 @@ LINES: Mapping[str, Line] = {
     "role": Line(
         "list | get NAME | add NAME | delete NAME | grant-permission NAME TYPE KEY [END] | "
         "revoke-permission NAME KEY [END]",
-        "manage etcd's roles", "users:role", "role get app --profile prod", (_PREFIX, _FROM_KEY),
+        "manage etcd's roles", "role get app --profile prod", (_PREFIX, _FROM_KEY),
     ),
-    "version": Line("", "print the version", "endpoints:version", "version"),
+    "version": Line("", "print the version", "version"),
     "ctl": Line(
         "defrag | move-leader ID | compact REVISION | snapshot save FILE | COMMAND ...",
-        "run an etcdctl command, even if etcdtui has one of that name", "members:ctl",
+        "run an etcdctl command, even if etcdtui has one of that name",
         "ctl --profile prod endpoint health",
         (_CLUSTER, ("--allow-stale", bool, "snapshot save: allow saving without a quorum")),
     ),

@@ -6,8 +6,8 @@ etcdctl ignores many surplus arguments, so such a command would run on the defau
 import argparse
 import os
 from collections.abc import Collection, Mapping, Sequence
+from difflib import get_close_matches
 from typing import NamedTuple
-lazy from difflib import get_close_matches
 
 from etcdtui.cli.etcdctl.lines import LineError, abbreviated
 from etcdtui.cli.output.printing import can_ask, print_error

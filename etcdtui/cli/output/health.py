@@ -4,6 +4,8 @@ import argparse
 from collections.abc import Sequence
 from functools import partial
 
+from etcdtui.cli.output.diagnosis import summarize
+from etcdtui.cli.output.diagnosis_page import print_page
 from etcdtui.cli.output.table import Heading, Row, add_table, print_table
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings.rules import manual_of
@@ -13,8 +15,6 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.views.tables import Cell
 from etcdtui.ops.command_lines import remedy_line
 from etcdtui.suggestions import Command
-lazy from etcdtui.cli.output.diagnosis import summarize
-lazy from etcdtui.cli.output.diagnosis_page import print_page
 
 _HEADINGS = (
     Heading("endpoint", 1),

@@ -1,4 +1,4 @@
-"""Shows a running plan or a transfer on a terminal. Import it lazily, because it imports rich."""
+"""Shows a running plan or a transfer on a terminal."""
 
 import contextlib
 import time
@@ -14,9 +14,9 @@ from etcdtui.cli.output.printing import Prompts
 from etcdtui.debug_log import suppress
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.views.member_names import SAME_NAMES, MemberNames
+from etcdtui.ops.engine.plan import Result
+from etcdtui.ops.engine.runner import Progress
 from etcdtui.providers.progress import share
-lazy from etcdtui.ops.engine.plan import Result
-lazy from etcdtui.ops.engine.runner import Progress
 
 _BAR_WIDTH = 16
 _MARKS = {"running": ("◌", ".", "cyan"), "done": ("✔", "+", "green"), "stopped": ("✖", "x", "red")}

@@ -3,11 +3,13 @@
 import json
 from collections.abc import Collection, Sequence
 from signal import SIGALRM, SIGHUP, SIGINT, SIGTERM
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from etcdtui import exit_codes
 from etcdtui.model.cluster import ClusterState
-lazy from etcdtui.ops.engine.plan import Plan
+
+if TYPE_CHECKING:
+    from etcdtui.ops.engine.plan import Plan
 
 OUTCOMES = {
     exit_codes.DONE: "unchanged",

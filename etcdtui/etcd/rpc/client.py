@@ -18,10 +18,10 @@ from etcdtui.debug_log import logger, suppress, timed
 from etcdtui.errors import DeadlineExceeded, EtcdError, NoToken, NotPermitted, Unreachable
 from etcdtui.etcd.access import ClientTls, Credentials, Login, Target
 from etcdtui.etcd.errors import NOT_LOGGED_IN, explain, is_auth_not_enabled, is_from_learner, is_stale_token
+from etcdtui.etcd.own_errors import ABANDONED, record_error
 from etcdtui.etcd.rpc.disconnects import Disconnects
 from etcdtui.etcd.rpc.tls import Relay, is_unix, needs_relay, server_name
 from etcdtui.etcd.sockets import IoTasks
-lazy from etcdtui.etcd.own_errors import ABANDONED, record_error
 
 _LOG = logger("etcd")
 MAX_RESPONSE_BYTES = 64 << 20

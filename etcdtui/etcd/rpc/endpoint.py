@@ -2,9 +2,9 @@
 
 import re
 from collections.abc import Callable, Iterator, Sequence
+from http.client import HTTPException
 from ssl import SSLSocket
 from typing import Any, cast
-lazy from http.client import HTTPException
 
 from etcd3 import etcdrpc
 
@@ -14,6 +14,13 @@ from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import is_auth_not_enabled, is_from_etcd
 from etcdtui.etcd.rpc import messages
 from etcdtui.etcd.rpc.client import GrpcConnection
+from etcdtui.etcd.rpc.metrics import (
+    MetricsConnection,
+    describe_error,
+    read_v2_values,
+    request,
+    status_without_leader,
+)
 from etcdtui.etcd.rpc.tls import connect
 from etcdtui.etcd.rpc.watch import Watches, watch_method
 from etcdtui.etcd.values import (
@@ -29,13 +36,6 @@ from etcdtui.etcd.values import (
 )
 from etcdtui.model.cluster import Alarm, EndpointStatus, Member
 from etcdtui.model.text import sanitize, si_bytes
-lazy from etcdtui.etcd.rpc.metrics import (
-    MetricsConnection,
-    describe_error,
-    read_v2_values,
-    request,
-    status_without_leader,
-)
 
 READS = {
     "Range": "KV/Range",

@@ -17,9 +17,9 @@ from pathlib import Path
 from types import ModuleType
 from typing import Any
 
-lazy from google.protobuf.descriptor_pb2 import FileDescriptorProto
-lazy from google.protobuf.descriptor_pool import DescriptorPool
-lazy from google.protobuf.internal import builder
+from google.protobuf.descriptor_pb2 import FileDescriptorProto
+from google.protobuf.descriptor_pool import DescriptorPool
+from google.protobuf.internal import builder
 
 _PACKAGE = "etcd3.etcdrpc."
 _API = "etcdserverpb"

@@ -6,7 +6,7 @@ etcd checks permissions when it applies an entry, so the WAL also holds the writ
 import base64
 from typing import Any
 
-lazy import bcrypt
+import bcrypt
 
 from etcdtui.etcd.salvage.store import SalvageStore, repeated
 from etcdtui.model.wire import decode, encode

@@ -11,8 +11,9 @@ which the SHA-256 does not: a snapshot of a corrupt database has a valid checksu
 import struct
 from array import array
 from collections.abc import Callable, Iterator, Sequence
-from importlib import import_module
-from typing import Any, NamedTuple
+from typing import NamedTuple
+
+import google_crc32c
 
 from etcdtui.etcd.storage.database import BLOCK, BRANCH, BUCKET, DAMAGED, LEAF, File, Parts, Tree, read_root
 
@@ -56,10 +57,12 @@ class DatabaseHash:
     """Consumes a database in chunks. The snapshot's checksum may follow the database."""
 
     def __init__(self) -> None:
-        crc = _import_crc32c()
-        self._can_hash = crc is not None
-        self._hash: Callable[[bytes], int] = crc.value if crc else lambda _data: 0
-        self._extend: Callable[[int, bytes], int] = crc.extend if crc else lambda _hash, _data: 0
+        # The package's pure-Python code is too slow for a database.
+        self._can_hash = google_crc32c.implementation == "c"
+        self._hash: Callable[[bytes], int] = google_crc32c.value if self._can_hash else lambda _data: 0
+        self._extend: Callable[[int, bytes], int] = (
+            google_crc32c.extend if self._can_hash else lambda _hash, _data: 0
+        )
         self._buffer = bytearray()
         self._page_size = self._root = self._page_count = 0
         self._bucket_pages: dict[int, bytes] = {}
@@ -192,12 +195,3 @@ class DatabaseHash:
         """Return the CRC of two concatenated byte strings, given the CRC of each."""
         # `extend` inverts the bits before and afterwards. Without that, zeros only shift the first CRC.
         return self._extend(first ^ _ALL_BITS, bytes(second_length)) ^ _ALL_BITS ^ second
-
-
-def _import_crc32c() -> Any:
-    """Return the package google-crc32c; None if it is missing or has only its slow pure-Python code."""
-    try:
-        package: Any = import_module("google_crc32c")
-    except ImportError:
-        return None
-    return package if package.implementation == "c" else None

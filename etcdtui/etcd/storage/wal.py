@@ -3,13 +3,13 @@
 A WAL file is a sequence of frames. Each frame has an 8-byte length, a protobuf record and padding.
 """
 
-import functools
 import re
 import struct
 from collections.abc import Callable, Iterator
-from importlib import import_module
 from itertools import islice, pairwise
 from typing import NamedTuple
+
+import google_crc32c
 
 from etcdtui.etcd.storage.database import BLOCK, CHUNK, File
 from etcdtui.model import wire
@@ -354,8 +354,7 @@ def integer_fields(data: bytes) -> dict[int, int]:
     return fields
 
 
-@functools.cache
 def crc32c() -> Callable[[int, bytes], int]:
     """Return a function that extends a CRC-32C."""
-    extend: Callable[[int, bytes], int] = import_module("google_crc32c").extend
+    extend: Callable[[int, bytes], int] = google_crc32c.extend
     return extend

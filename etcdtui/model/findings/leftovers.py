@@ -8,9 +8,9 @@ from etcdtui.model.findings.base import names, observing, problem, run, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.mounts import storage_of
 from etcdtui.model.health import Finding, Remedy
+from etcdtui.model.kubernetes.statefulset import StatefulSet
 from etcdtui.model.state.events import Severity
 from etcdtui.suggestions import Command
-lazy from etcdtui.model.kubernetes.statefulset import StatefulSet
 
 _LIST = run("see", Command("cleanup"))
 LIST_ARCHIVES = run("look for old archives of etcdtui with", Command("cleanup"))

@@ -6,11 +6,11 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings.base import critical, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding
+from etcdtui.model.kubernetes.statefulset import StatefulSet
 from etcdtui.model.next_step import Missing, NextStep, to_regain_member
 from etcdtui.model.state.availability import Absence
 from etcdtui.model.text import sanitize
 from etcdtui.model.verdict import judge
-lazy from etcdtui.model.kubernetes.statefulset import StatefulSet
 
 _CAUSE = (
     "The machine is off, or its kubelet is stopped or cut off. In the last two cases, etcd may still run."

@@ -9,6 +9,7 @@ from collections.abc import Iterator, Sequence
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.findings.base import critical, names, not_checked, observing, ok, on_node, warning
 from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.requests import judge_requests, merge_members
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.monitoring.measures import (
     SLOW_COMMIT_THRESHOLD,
@@ -18,7 +19,6 @@ from etcdtui.model.monitoring.measures import (
     Measures,
 )
 from etcdtui.model.text import count_are, duration, plural, sanitize, si_bytes
-lazy from etcdtui.model.findings.requests import judge_requests, merge_members
 
 MAX_AGE = 30.0
 """Seconds after which measurements are ignored."""

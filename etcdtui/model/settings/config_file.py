@@ -10,9 +10,9 @@ from typing import Any
 
 import yaml
 
+from etcdtui.model.settings.etcd_config import as_yaml
 from etcdtui.model.settings.setting import FILE_KEYS, Setting
 from etcdtui.model.settings.tls import flatten_tls
-lazy from etcdtui.model.settings.etcd_config import as_yaml
 
 MAX_YAML_LENGTH = 512 << 10
 """Limit in characters. YAML parses 100 times slower than JSON, and configuration files are small."""

@@ -4,20 +4,14 @@ Any account on a host may have written it. It only describes the operation: no p
 """
 
 import json
-import re
 from collections.abc import Iterable, Sequence
 from dataclasses import asdict, dataclass
 
-lazy import msgspec
-
-from etcdtui.model.formats import newer
 from etcdtui.model.text import sanitize
-from etcdtui.model.untrusted import read_json
 
 RECORD_NAME = "etcdtui-operations"
 MAX_RECORD_BYTES = 32 << 10
 MAX_RECORDS = 8
-_PLAN_ID = re.compile(r"[A-Za-z0-9][A-Za-z0-9_-]{0,80}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,29 +82,6 @@ def encode_records(records: Sequence[OperationRecord]) -> str:
     for entry in entries:
         del entry["is_own"], entry["is_repaired"]
     return json.dumps({"format": 1, "operations": entries}) if entries else ""
-
-
-def parse_records(text: str | bytes) -> tuple[OperationRecord, ...]:
-    """Parse untrusted text. Never raises."""
-    if not text:
-        return ()
-    try:
-        stored = dict(read_json(text[:MAX_RECORD_BYTES]))
-        local = {"is_own": False, "is_repaired": False}
-        entries = [{**entry, **local} for entry in stored["operations"][-MAX_RECORDS:]]
-        records = msgspec.convert(entries, tuple[OperationRecord, ...])
-        # The history stores the records, and its encoder rejects lone surrogates.
-        msgspec.json.encode(records)
-    except ValueError, KeyError, TypeError, OverflowError:
-        return (UNREADABLE,)
-    return records if not newer(stored) and all(map(_is_valid, records)) else (UNREADABLE,)
-
-
-def _is_valid(record: OperationRecord) -> bool:
-    has_ids = all(map(_PLAN_ID.fullmatch, (record.id, record.plan)))
-    return has_ids and all(
-        0 <= number < 1 << 64 for number in (record.new_cluster_id, record.revision, record.raft_term)
-    )
 
 
 def merge_records(copies: Iterable[OperationRecord]) -> tuple[OperationRecord, ...]:

@@ -14,6 +14,7 @@ from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.state.quorum import quorum_of, quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import split
+from etcdtui.ops.actions.certs.renew import changes_adding_names
 from etcdtui.ops.actions.members import steps as members_steps
 from etcdtui.ops.actions.members.peer_urls import plan_update_peer_urls
 from etcdtui.ops.actions.recovery.actions import (
@@ -51,7 +52,6 @@ from etcdtui.providers.capabilities import (
 from etcdtui.providers.offline.data_dir import largest
 from etcdtui.providers.parts.hosts import HostAccess
 from etcdtui.providers.settings.node_files import FileEdit
-lazy from etcdtui.ops.actions.certs.renew import changes_adding_names
 
 _PEER = "initial-advertise-peer-urls"
 _CLIENT = "advertise-client-urls"

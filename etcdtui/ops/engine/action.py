@@ -215,7 +215,7 @@ class Action:
     id: str
     title: str
     key: str = ""
-    """Comes from `etcdtui.ops.shortcuts`, because the console binds it before it imports the action."""
+    """Comes from `etcdtui.ops.shortcuts`, which has the keys of all actions."""
     help: str
     scope: Scope
     mutating: bool = True

@@ -9,7 +9,6 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from concurrent import futures
 from dataclasses import replace
 from functools import cached_property
-from importlib import import_module
 from itertools import islice
 from urllib.parse import urlsplit
 
@@ -24,6 +23,7 @@ from etcdtui.model.cluster import ClusterState, Member, Node, RunState
 from etcdtui.model.findings.placement import placement
 from etcdtui.model.findings.statefulset import drift
 from etcdtui.model.health import Finding
+from etcdtui.model.kubernetes.pods import Pod
 from etcdtui.model.location import Location
 from etcdtui.model.observed.surroundings import public_variables
 from etcdtui.model.state.advertised import is_loopback
@@ -46,6 +46,7 @@ from etcdtui.providers.kube.statefulset.observe.facts import collect_facts, pod_
 from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState
 from etcdtui.providers.kube.statefulset.pods.budgets import Budgets
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
+from etcdtui.providers.kube.statefulset.settings.node_config import read_config
 from etcdtui.providers.kube.statefulset.settings.password_secret import (
     find_root_password,
     may_have_root_password,
@@ -54,14 +55,12 @@ from etcdtui.providers.kube.statefulset.settings.password_secret import (
 from etcdtui.providers.machine import qualified
 from etcdtui.providers.parts.orchestration import Orchestration
 from etcdtui.providers.parts.reading import Inspector
+from etcdtui.providers.settings.node_config import NodeConfig
 lazy from etcdtui.etcd.rpc import dial
-lazy from etcdtui.model.kubernetes.pods import Pod
 lazy from etcdtui.providers.certs.layout import TlsLayout
 lazy from etcdtui.providers.kube.set_parts import SetParts
 lazy from etcdtui.providers.kube.statefulset.observe.pod_evidence import read_pods
-lazy from etcdtui.providers.kube.statefulset.settings.node_config import read_config
 lazy from etcdtui.providers.kube.statefulset.settings.tls_files import read_layout
-lazy from etcdtui.providers.settings.node_config import NodeConfig
 
 FOLLOW_IDLE_TIMEOUT = 3600.0
 """A followed log stream is treated as broken after this many seconds without output."""
@@ -187,8 +186,6 @@ class KubePods(PodLogs, Provider):
         self._read_password()
         running = [name for name in state.node_names if name in state.pods and not self.node_problem(name)]
         opening = [self.tasks.spawn("port-forward", self._forward_to(name).prepare) for name in running]
-        # Import gRPC while they connect, because the first poll needs it.
-        import_module("etcdtui.etcd.rpc")
         futures.wait(opening, timeout)
         self.offer_login()
         return f"{state.kind} {reader.namespace}/{state.sentence()}, context {reader.access.context}"

@@ -21,12 +21,12 @@ from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.settings.arguments import of_argv, parse_flags
 from etcdtui.model.settings.effective import resolve
 from etcdtui.model.settings.member import MemberSettings
+from etcdtui.model.state.record_parser import parse_records
 from etcdtui.model.state.unfinished import (
     MAX_RECORD_BYTES,
     RECORD_NAME,
     UNREADABLE,
     OperationRecord,
-    parse_records,
 )
 from etcdtui.paths import replace_file
 from etcdtui.providers.child_process import run_program

@@ -11,6 +11,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.model.settings.arguments import of_argv
 from etcdtui.model.settings.effective import listen_addresses, resolve
 from etcdtui.model.settings.tls import FILE_KINDS
+from etcdtui.providers.certs.parse import public_key_of
 from etcdtui.providers.child_process import run_program
 from etcdtui.providers.settings.node_config import (
     NodeConfig,
@@ -20,7 +21,6 @@ from etcdtui.providers.settings.node_config import (
     tls_paths,
 )
 from etcdtui.user_files import read_user_file
-lazy from etcdtui.providers.certs.parse import public_key_of
 
 FLAG_CHECK_TIMEOUT = 10.0
 

@@ -12,8 +12,10 @@ from pathlib import Path
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError, os_errors
 from etcdtui.etcd.api import EtcdWriter
+from etcdtui.etcd.rpc import dial
 from etcdtui.etcd.sockets import IoTasks
 from etcdtui.model.cluster import ClusterState, Node
+from etcdtui.model.findings.versions import binary_defect, outdated_binary
 from etcdtui.model.health import Finding
 from etcdtui.model.location import Location
 from etcdtui.model.releases.versions import version_key
@@ -42,8 +44,6 @@ from etcdtui.providers.machine import this_machine
 from etcdtui.providers.parts.reading import Inspector, Observer
 from etcdtui.providers.settings.node_config import NodeConfig
 from etcdtui.tasks import Tasks
-lazy from etcdtui.etcd.rpc import dial
-lazy from etcdtui.model.findings.versions import binary_defect, outdated_binary
 
 STARTUP_FAILURE_WINDOW = 0.3
 """Seconds within which etcd usually exits if it cannot start, e.g. with a bad flag or damaged data."""

@@ -5,17 +5,17 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import TYPE_CHECKING, NamedTuple, Protocol
 
-lazy from etcdtui.etcd.api import EtcdWriter
-lazy from etcdtui.model.cluster import ClusterState, EndpointRow
-lazy from etcdtui.model.settings.setting import Changes
-lazy from etcdtui.providers.certs.kubeadm import Kubeadm
-lazy from etcdtui.providers.operation import Operation
-lazy from etcdtui.providers.parts.nodes import NewNode
-lazy from etcdtui.providers.setup.host_setup import HostSetup
-lazy from etcdtui.providers.tools import Work
+from etcdtui.etcd.api import EtcdWriter
+from etcdtui.model.cluster import ClusterState, EndpointRow
+from etcdtui.model.settings.setting import Changes
+from etcdtui.providers.certs.kubeadm import Kubeadm
+from etcdtui.providers.operation import Operation
+from etcdtui.providers.parts.nodes import NewNode
+from etcdtui.providers.setup.host_setup import HostSetup
 
 if TYPE_CHECKING:
     from etcdtui.providers.offline.data_dir import StoredData
+    from etcdtui.providers.tools import Work
 
 
 class Installation(Protocol):

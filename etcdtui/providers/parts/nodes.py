@@ -2,17 +2,19 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Protocol
+from typing import TYPE_CHECKING, Protocol
 
+from etcdtui.errors import NodesLocked
+from etcdtui.model.notes import Note
+from etcdtui.model.settings.setting import Changes, Setting
+from etcdtui.model.state.unfinished import OperationRecord
+from etcdtui.providers.operation import Operation
 from etcdtui.providers.settings.node_files import FileEdit, HasNodeFiles
-lazy from etcdtui.errors import NodesLocked
-lazy from etcdtui.etcd.salvage.scratch import ScratchEtcd
-lazy from etcdtui.model.notes import Note
-lazy from etcdtui.model.settings.setting import Changes, Setting
-lazy from etcdtui.model.state.unfinished import OperationRecord
-lazy from etcdtui.providers.offline.data_dir import DataFiles, Disk
-lazy from etcdtui.providers.offline.sole_member import SoleMember
-lazy from etcdtui.providers.operation import Operation
+
+if TYPE_CHECKING:
+    from etcdtui.etcd.salvage.scratch import ScratchEtcd
+    from etcdtui.providers.offline.data_dir import DataFiles, Disk
+    from etcdtui.providers.offline.sole_member import SoleMember
 
 
 @dataclass(frozen=True, slots=True)

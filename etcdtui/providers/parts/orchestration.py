@@ -6,18 +6,18 @@ Operations are idempotent, and do not wait unless documented.
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from contextlib import AbstractContextManager
 from enum import Enum, Flag, auto
 from typing import TYPE_CHECKING, NamedTuple, Protocol
-lazy from contextlib import AbstractContextManager
 
-lazy from etcdtui.model.notes import Note, StepResult
-lazy from etcdtui.providers.offline.archive import Restore
-lazy from etcdtui.providers.offline.data_dir import DataFiles
-lazy from etcdtui.providers.operation import Operation
-lazy from etcdtui.providers.parts.nodes import NewNode
+from etcdtui.model.notes import Note, StepResult
+from etcdtui.providers.operation import Operation
 
 if TYPE_CHECKING:
     from etcdtui.model.unknown import Unknown
+    from etcdtui.providers.offline.archive import Restore
+    from etcdtui.providers.offline.data_dir import DataFiles
+    from etcdtui.providers.parts.nodes import NewNode
 
 
 class Denial(NamedTuple):

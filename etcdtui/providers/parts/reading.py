@@ -6,22 +6,22 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from enum import Enum, auto
 from typing import TYPE_CHECKING, NamedTuple, Protocol
 
+from etcdtui.config.profiles import TlsPaths
+from etcdtui.etcd.access import Credentials
+from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.location import Location
-lazy from etcdtui.config.profiles import TlsPaths
-lazy from etcdtui.etcd.access import Credentials
-lazy from etcdtui.model.cluster import ClusterState, Node
-lazy from etcdtui.model.health import Finding
-lazy from etcdtui.model.leftovers import Survey
-lazy from etcdtui.model.state.events import Event
 
 if TYPE_CHECKING:
     from etcdtui.model.cluster import Member
+    from etcdtui.model.health import Finding
     from etcdtui.model.kubernetes.pods import Pod
+    from etcdtui.model.leftovers import Survey
     from etcdtui.model.observed.mounts import NodeStorage
     from etcdtui.model.settings.member import MemberSettings
     from etcdtui.model.settings.setting import Changes
     from etcdtui.model.state.client_access import ApiClient
     from etcdtui.model.state.dependents import Dependent
+    from etcdtui.model.state.events import Event
     from etcdtui.providers.certs.layout import TlsLayout
     from etcdtui.providers.inspection import NodeAccess
     from etcdtui.providers.offline.data_dir import StoredData

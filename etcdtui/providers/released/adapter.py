@@ -5,13 +5,13 @@ from functools import partial
 from typing import Any, NoReturn, cast
 
 from etcdtui.errors import NotOffered
+from etcdtui.etcd.api import EtcdWriter
 from etcdtui.providers.base import POD_TIMEOUTS, STOP_TIMEOUT, Provider
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.parts.orchestration import Orchestration
 from etcdtui.providers.parts.reading import Inspector, Observer
 from etcdtui.providers.setup.host_setup import HostSetup
 from etcdtui.providers.traits import traits
-lazy from etcdtui.etcd.api import EtcdWriter
 
 _PAIRS = {
     "plan_start": ("start_node", 1, 1),

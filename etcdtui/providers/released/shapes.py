@@ -4,7 +4,7 @@ from typing import cast
 
 from etcdtui.providers.base import Provider
 from etcdtui.providers.parts.reading import Observer
-lazy from etcdtui.providers.released.adapter import Adapted
+from etcdtui.providers.released.adapter import Adapted
 
 
 def adapt(provider: object) -> Provider:

@@ -19,10 +19,10 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.providers.base import Provider
 from etcdtui.providers.certs.member import MemberTls
+from etcdtui.providers.certs.validate import inspect
 from etcdtui.providers.endpoints import is_tls
 from etcdtui.providers.settings.node_config import NodeConfig
 from etcdtui.tasks import run_all
-lazy from etcdtui.providers.certs.validate import inspect
 
 HANDSHAKE_TIMEOUT = 2.0
 _Configs = Iterable[tuple[EndpointRow, NodeConfig | None]]

@@ -7,12 +7,12 @@ from typing import TYPE_CHECKING, NamedTuple, cast
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.text import name_list, sanitize
-lazy from etcdtui.providers.base import Provider
-lazy from etcdtui.providers.kube.provider import KubeProvider
-lazy from etcdtui.providers.kube.statefulset.observe.resources import etcd_container, runs_etcd
-lazy from etcdtui.providers.kube.statefulset.selection import candidates_in_all_namespaces
-lazy from etcdtui.providers.ssh.bootstrap.provider import SshBootstrapProvider
-lazy from etcdtui.providers.ssh.provider import SshProvider
+from etcdtui.providers.base import Provider
+from etcdtui.providers.kube.provider import KubeProvider
+from etcdtui.providers.kube.statefulset.observe.resources import etcd_container, runs_etcd
+from etcdtui.providers.kube.statefulset.selection import candidates_in_all_namespaces
+from etcdtui.providers.ssh.bootstrap.provider import SshBootstrapProvider
+from etcdtui.providers.ssh.provider import SshProvider
 
 if TYPE_CHECKING:
     from etcdtui.config.remote import KubeProfile, SshProfile

@@ -1,1 +1,1 @@
-"""The provider for hosts reached over SSH. paramiko is imported only here, on the first connection."""
+"""The provider for hosts reached over SSH. paramiko is imported only here."""

@@ -28,6 +28,7 @@ from etcdtui.errors import (
 from etcdtui.etcd.access import ClientTls, Login, Target
 from etcdtui.etcd.api import READ_CALLS, VERBATIM_CHANGES, VERBATIM_READS, WRITE_CALLS, EtcdWriter
 from etcdtui.etcd.errors import needs_other_tls_files
+from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
 from etcdtui.etcd.rpc import dial
 from etcdtui.etcd.sockets import address_of
 from etcdtui.model.text import sanitize
@@ -37,7 +38,6 @@ from etcdtui.providers.ssh.connection.commands.shell import SAFELY
 from etcdtui.providers.ssh.connection.connection import ChannelException, describe_channel_error
 from etcdtui.providers.ssh.connection.tunnel import Tunnel
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost, host_tls_hint, with_address
-lazy from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
 
 CONNECT_WAIT = 1.0
 """Seconds that a request waits for an SSH connection that is still being established."""

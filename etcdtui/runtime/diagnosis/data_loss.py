@@ -2,7 +2,7 @@
 
 import time
 import zlib
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
 from functools import partial
 from typing import Literal
@@ -11,6 +11,7 @@ from etcdtui.config.record_names import has_other_routes
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NotPermitted
 from etcdtui.etcd.api import EtcdReader
+from etcdtui.imports import resolve_lazy_imports
 from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, Route, RunState
 from etcdtui.model.unknown import Unknown, split
 from etcdtui.providers.base import UNATTENDED, Provider
@@ -140,7 +141,7 @@ class DataLossWatcher:
 
         if state.unfinished or state.outdated_records:
             timeout = SUSPICION_TIMEOUT if depth == "planning" else DISK_TIMEOUT
-            run_all([check], "repair", state.scaled(timeout))
+            _run_all([check], "repair", state.scaled(timeout))
 
     def _find_emptied(self, evidence: Evidence) -> frozenset[str]:
         # A node that is stopped and could not be read again is as empty as it was.
@@ -194,7 +195,7 @@ class DataLossWatcher:
                 for name in suspects:
                     compared[name] = reader.own_writes(reader.directory(name), cluster, Effort.QUICK)
 
-        run_all([compare], "data", timeout)
+        _run_all([compare], "data", timeout)
         return dict(compared)
 
     def _confirm(self, evidence: Evidence, url: str) -> Evidence:
@@ -255,10 +256,16 @@ class DataLossWatcher:
             disks[name] = stored_data(self._provider, name)
 
         deadline = time.monotonic() + timeout
-        run_all((partial(read, name) for name in names), "data", timeout)
+        _run_all((partial(read, name) for name in names), "data", timeout)
         if time.monotonic() >= deadline:
             self._retry_soon()
         return dict(disks)
+
+
+def _run_all(functions: Iterable[Callable[[], object]], name: str, seconds: float) -> None:
+    """Like `run_all`. In a quick session, the main thread has yet to import the code of these reads."""
+    resolve_lazy_imports("etcdtui.runtime.diagnosis", "etcdtui.runtime.polling")
+    run_all(functions, name, seconds)
 
 
 def _on_our_clock(disks: Mapping[str, StoredData]) -> dict[str, StoredData]:

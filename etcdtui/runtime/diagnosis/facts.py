@@ -1,26 +1,23 @@
-"""Keeps the certificates and settings of an open cluster up to date, at a low cost.
+"""Keeps the certificates and settings of an open cluster up to date, at a low cost."""
 
-Every session creates a watcher, so the code that reads is imported only with the first read.
-"""
-
+import hashlib
 import itertools
 import time
 from collections.abc import Callable
 from dataclasses import replace
-lazy import hashlib
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NotPermitted
+from etcdtui.etcd.kubernetes import COMPACTION_KEY
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.findings.settings import uncompacted_history
+from etcdtui.model.observed.facts import CertificateFact, ClusterFacts, Role
 from etcdtui.model.state.events import Severity
 from etcdtui.model.unknown import ABSENT
+from etcdtui.providers.settings.facts import HANDSHAKE_TIMEOUT, read_facts
+from etcdtui.runtime.diagnosis.storage import read_storage
+from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.runtime.worker import Worker
-lazy from etcdtui.etcd.kubernetes import COMPACTION_KEY
-lazy from etcdtui.model.findings.settings import uncompacted_history
-lazy from etcdtui.model.observed.facts import CertificateFact, ClusterFacts, Role
-lazy from etcdtui.providers.settings.facts import HANDSHAKE_TIMEOUT, read_facts
-lazy from etcdtui.runtime.diagnosis.storage import read_storage
-lazy from etcdtui.runtime.open_cluster import OpenCluster
 
 FIRST_READ_DELAY = 2.0
 HANDSHAKE_INTERVAL = 30.0

@@ -14,7 +14,7 @@ from etcdtui.config.state_file import read_record
 from etcdtui.debug_log import suppress
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.unknown import Unknown
-lazy from etcdtui.ops.engine.records import last_seen
+from etcdtui.ops.engine.records import last_seen
 
 FORMAT = 1
 

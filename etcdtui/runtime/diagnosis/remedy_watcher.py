@@ -8,9 +8,9 @@ from etcdtui.model.cluster import ClusterState, Damage
 from etcdtui.model.findings import findings as polled_findings
 from etcdtui.model.health import Remedy
 from etcdtui.providers.moment import one_moment
+from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
 from etcdtui.runtime.worker import Worker
 from etcdtui.tasks import Tasks
-lazy from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
 
 RETRY_INTERVAL = 10.0
 """Seconds until a console plans a refused remedy again although the cluster looks the same."""

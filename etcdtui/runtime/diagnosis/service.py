@@ -1,4 +1,4 @@
-"""The health checks, diagnosis and remedies of one session. Their code is imported on first use."""
+"""The health checks, diagnosis and remedies of one session."""
 
 import math
 import time
@@ -6,41 +6,41 @@ from collections.abc import Callable, Sequence
 from contextlib import closing
 from dataclasses import replace
 from functools import partial
-lazy from pathlib import Path
+from pathlib import Path
 
+from etcdtui.model.clues.clue import Clue
+from etcdtui.model.clues.ranking import clues_of
 from etcdtui.model.cluster import ClusterState, Damage
+from etcdtui.model.findings import findings as polled_findings
+from etcdtui.model.findings.availability import with_slow_members
+from etcdtui.model.findings.causes.incident import distinct_rows
+from etcdtui.model.findings.causes.roots import without_conflicts
+from etcdtui.model.findings.mounts import read_error
+from etcdtui.model.health import EndpointHealth, Finding, HealthReport
+from etcdtui.model.observed.evidence import Evidence
+from etcdtui.model.observed.facts import CertificateFact, ClusterFacts
+from etcdtui.providers.moment import end_moment, one_moment
+from etcdtui.runtime.diagnosis import health
+from etcdtui.runtime.diagnosis.earlier_traffic import watch_refusals, with_earlier_traffic
+from etcdtui.runtime.diagnosis.evidence import collect
 from etcdtui.runtime.diagnosis.facts import FactsWatcher
-from etcdtui.runtime.polling.poller import Poller
-from etcdtui.tasks import Tasks
-lazy from etcdtui.model.clues.clue import Clue
-lazy from etcdtui.model.clues.ranking import clues_of
-lazy from etcdtui.model.findings import findings as polled_findings
-lazy from etcdtui.model.findings.availability import with_slow_members
-lazy from etcdtui.model.findings.causes.incident import distinct_rows
-lazy from etcdtui.model.findings.causes.roots import without_conflicts
-lazy from etcdtui.model.findings.mounts import read_error
-lazy from etcdtui.model.health import EndpointHealth, Finding, HealthReport
-lazy from etcdtui.model.observed.evidence import Evidence
-lazy from etcdtui.model.observed.facts import CertificateFact, ClusterFacts
-lazy from etcdtui.providers.moment import end_moment, one_moment
-lazy from etcdtui.runtime.diagnosis import health
-lazy from etcdtui.runtime.diagnosis.earlier_traffic import watch_refusals, with_earlier_traffic
-lazy from etcdtui.runtime.diagnosis.evidence import collect
-lazy from etcdtui.runtime.diagnosis.failed_fixes import killed_members, read_failed_fixes, read_own_work
-lazy from etcdtui.runtime.diagnosis.health import COMMAND_TIMEOUT, DIAL_TIMEOUT, check_endpoints
-lazy from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
-lazy from etcdtui.runtime.diagnosis.remedy_watcher import RemedyWatcher
-lazy from etcdtui.runtime.diagnosis.request_clients import with_clients
-lazy from etcdtui.runtime.diagnosis.sources import FACTS_TIMEOUT, compare_data, investigate, with_crashes
-lazy from etcdtui.runtime.diagnosis.watching import (
+from etcdtui.runtime.diagnosis.failed_fixes import killed_members, read_failed_fixes, read_own_work
+from etcdtui.runtime.diagnosis.health import COMMAND_TIMEOUT, DIAL_TIMEOUT, check_endpoints
+from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
+from etcdtui.runtime.diagnosis.remedy_watcher import RemedyWatcher
+from etcdtui.runtime.diagnosis.request_clients import with_clients
+from etcdtui.runtime.diagnosis.sources import FACTS_TIMEOUT, compare_data, investigate, with_crashes
+from etcdtui.runtime.diagnosis.watching import (
     PATIENCE,
     EarlyResults,
     outline,
     read_while_watching,
     slow_members,
 )
-lazy from etcdtui.runtime.open_cluster import OpenCluster
-lazy from etcdtui.runtime.polling.planned_work import with_known_stops
+from etcdtui.runtime.open_cluster import OpenCluster
+from etcdtui.runtime.polling.planned_work import with_known_stops
+from etcdtui.runtime.polling.poller import Poller
+from etcdtui.tasks import Tasks
 
 
 def _without_fixes(findings: Sequence[Finding]) -> tuple[Finding, ...]:

@@ -11,7 +11,7 @@ from collections.abc import Generator, Iterator, Sequence
 from contextlib import closing
 from functools import partial
 from itertools import groupby
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from etcdtui.errors import EtcdError, EtcdtuiError, ProviderError, Refused, Unreachable
 from etcdtui.etcd.errors import is_compacted, is_future_revision, is_response_too_large
@@ -23,7 +23,9 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.views.key_tree import Entry, Size, Usage, UsageTree, WriteCount, Writes, child_of
 from etcdtui.runtime.keys.cursor import SHORT_RANGE_KEYS, UNKNOWN, Cursor, Sizes, is_before
 from etcdtui.tasks import Tasks, on_timeout
-lazy from etcdtui.runtime.open_cluster import OpenCluster
+
+if TYPE_CHECKING:
+    from etcdtui.runtime.open_cluster import OpenCluster
 
 TIMEOUT = 10.0
 ROWS = 1000

@@ -16,8 +16,8 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.model.verdict import judge
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.runtime.monitoring.backoff import Backoff
+from etcdtui.runtime.session import Session
 from etcdtui.runtime.worker import report_internal_error
-lazy from etcdtui.runtime.session import Session
 
 _CHECK_INTERVAL = 1.0
 _FIRST_RETRY_DELAY = 300.0

@@ -13,12 +13,14 @@ import threading
 import zlib
 from collections.abc import Callable, Hashable, Iterator, Sequence
 from dataclasses import replace
-from importlib import import_module
 from pathlib import Path
 from typing import Any
 
 import msgspec
 
+# msgspec needs the types that `ClusterState` only names.
+import etcdtui.model.monitoring.measures
+import etcdtui.model.observed.facts  # noqa: F401
 from etcdtui import paths
 from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
@@ -334,10 +336,6 @@ class History:
 
 def decode[T](record: bytes, kind: type[T]) -> T:
     """Decode the JSON of a state or event that any release has stored."""
-    # msgspec needs the types that `ClusterState` only names.
-    import_module("etcdtui.model.monitoring.measures")
-    import_module("etcdtui.model.observed.facts")
-
     try:
         return msgspec.json.decode(record, type=kind)
     except msgspec.ValidationError:

@@ -12,12 +12,12 @@ from itertools import permutations
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdError, EtcdtuiError
 from etcdtui.etcd.api import EtcdReader
+from etcdtui.etcd.errors import is_permission_denied
 from etcdtui.model.cluster import EndpointStatus, RevisionGap
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.runtime.polling.readings import is_proxy_list
 from etcdtui.runtime.polling.state import CrossCheckResults, Observed
 from etcdtui.tasks import parallel
-lazy from etcdtui.etcd.errors import is_permission_denied
 
 Connect = Callable[[str], EtcdReader]
 _GAP_ATTEMPTS = 3

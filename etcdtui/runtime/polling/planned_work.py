@@ -16,11 +16,11 @@ from etcdtui.debug_log import suppress
 from etcdtui.model.cluster import Activity, ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.state.quorum import is_healthy_voter, is_responding, voters_agree
-lazy from etcdtui.ops.arguments.base import Trait
-lazy from etcdtui.ops.arguments.members import NodeDecommissioned, SetSize
-lazy from etcdtui.ops.arguments.nodes import KillNode
-lazy from etcdtui.ops.engine.plan import Outcome, Step
-lazy from etcdtui.ops.engine.records.store import PlanStore, StoredPlan
+from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.arguments.members import NodeDecommissioned, SetSize
+from etcdtui.ops.arguments.nodes import KillNode
+from etcdtui.ops.engine.plan import Outcome, Step
+from etcdtui.ops.engine.records.store import PlanStore, StoredPlan
 
 ELECTION_TIMEOUT = 5.0
 """Seconds that enough responding voters may need to elect a leader before that counts as a failure."""

@@ -10,6 +10,7 @@ from etcdtui.errors import CertificateRefused, EtcdtuiError, LoginRefused, NotPe
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.model.cluster import NO_ANSWER
 from etcdtui.providers.base import Provider
+from etcdtui.runtime.monitoring.metrics import MetricsReader
 from etcdtui.runtime.polling import cross_checks
 from etcdtui.runtime.polling.readings import NobodyToAsk, best_endpoints, polled
 from etcdtui.runtime.polling.refusals import Refusals
@@ -27,7 +28,6 @@ from etcdtui.runtime.polling.state import (
     Value,
 )
 from etcdtui.runtime.worker import report_internal_error
-lazy from etcdtui.runtime.monitoring.metrics import MetricsReader
 
 SESSION_CLOSED = "the connection to the cluster has been closed"
 

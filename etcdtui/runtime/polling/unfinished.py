@@ -3,10 +3,10 @@
 import os
 from collections.abc import Callable, Iterator
 from dataclasses import replace
+from datetime import datetime
 from functools import lru_cache
 from pathlib import Path
 from typing import NamedTuple
-lazy from datetime import datetime
 
 from etcdtui import paths
 from etcdtui.errors import StoreError

@@ -5,13 +5,13 @@ from dataclasses import replace
 
 from etcdtui.errors import NotYet, ProviderError
 from etcdtui.model.cluster import NODES_TIMEOUT, ClusterState, Reading, Route, State, with_revision
+from etcdtui.model.monitoring.measures import Measures
 from etcdtui.model.state.topology import join_rows, mark_unreachable
 from etcdtui.runtime.polling.cross_checks import quorum_in_doubt
 from etcdtui.runtime.polling.pending import mark_pending
 from etcdtui.runtime.polling.readings import SLOW_HINT, alarms_in, current_revision, lost
 from etcdtui.runtime.polling.state import NEVER, Observed, PollerState, PollTopic, Source
 from etcdtui.runtime.polling.step import older_than
-lazy from etcdtui.model.monitoring.measures import Measures
 
 MAX_METRICS_AGE = 12.0
 """Seconds for which a scrape shows that a member is only slow. A console scrapes every 5 seconds."""

@@ -1,16 +1,19 @@
 """The main screen's footer, which lists the keys that apply to the cluster and the selected member."""
 
 from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState, State
 from etcdtui.model.health import Remedy
 from etcdtui.model.state.availability import Absence
 from etcdtui.model.text import sanitize
+from etcdtui.ops.shortcuts import Shortcut
 from etcdtui.ui.keymap import KEYS, format_key
 from etcdtui.ui.rendering.headline import Headline, shown_verdict
 from etcdtui.ui.rendering.spans import Line, Span, width_of
-lazy from etcdtui.ops.engine.action import Action
-lazy from etcdtui.ops.shortcuts import Shortcut
+
+if TYPE_CHECKING:
+    from etcdtui.ops.engine.action import Action
 
 PINNED_KEYS = ("help", "palette", "quit")
 """IDs of the keys that are always shown, at the right end."""

@@ -5,6 +5,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
+from etcdtui.model.health import Finding
 from etcdtui.model.next_step import Missing
 from etcdtui.model.state.availability import Absence, Service
 from etcdtui.model.state.events import Severity
@@ -14,7 +15,6 @@ from etcdtui.ui.rendering.spans import Line, Span
 lazy from etcdtui.model.findings import explained_verdict, findings
 lazy from etcdtui.model.findings.codes import Code
 lazy from etcdtui.model.findings.rules import is_lasting, ranked
-lazy from etcdtui.model.health import Finding
 
 CHECKS_IMPLIED_BY_DOWN_MEMBERS = frozenset({"quorum", "members", "leader agreement"})
 """Checks whose findings are skipped while members are down, because the headline already covers them."""
@@ -106,7 +106,7 @@ def _is_operation_first(state: ClusterState) -> bool:
 
 
 def shown_verdict(state: ClusterState) -> Verdict:
-    """Return the verdict. The checks are imported only once a member needs an explanation."""
+    """Return the verdict. The first frame has no member to explain, and so imports no checks."""
     if not judge(state).rows(*_DOWN):
         return judge(state)
     return explained_verdict(state)

@@ -15,12 +15,14 @@ from textual.widgets import Button, Input, Label, Static
 
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize, upper_first
+from etcdtui.ops.engine.action import Prompt
 from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.cancelling import FIRST, End
 from etcdtui.ops.engine.consent import NO_CONSENT, Consent
 from etcdtui.ops.engine.impact import impact
 from etcdtui.ops.engine.outage import intended_outages
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
+from etcdtui.ops.engine.runner import Progress
 from etcdtui.suggestions import Command
 from etcdtui.ui.rendering.result_lines import TONES, result_lines
 from etcdtui.ui.rendering.review_lines import review_lines
@@ -28,10 +30,8 @@ from etcdtui.ui.rendering.spans import Line, Span, cut
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.screens.plan_panel import PlanPanel
 from etcdtui.ui.widgets.listing import Entry
+from etcdtui.ui.widgets.long_input import LongInput
 from etcdtui.ui.widgets.waits import CLOCK_INTERVAL, Wait
-lazy from etcdtui.ops.engine.action import Prompt
-lazy from etcdtui.ops.engine.runner import Progress
-lazy from etcdtui.ui.widgets.long_input import LongInput
 
 if TYPE_CHECKING:
     from etcdtui.ops.engine.resume import InterruptedPlan

@@ -9,12 +9,12 @@ from textual.widgets import Input
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize, upper_first
+from etcdtui.runtime.fleet import Fleet
 from etcdtui.runtime.session import Session
 from etcdtui.ui.console import Console
 from etcdtui.ui.rendering.spans import Line, Span
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.threads import run
-lazy from etcdtui.runtime.fleet import Fleet
 
 _EXPLANATION: Line = (Span("Its snapshots and history follow. No password is saved."),)
 

@@ -13,12 +13,12 @@ from textual.binding import Binding
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.text import duration, sanitize
 from etcdtui.model.views.charts import CHARTS, Chart, Values, latest, sparkline, steady
+from etcdtui.runtime.monitoring.history import History
 from etcdtui.runtime.session import Session
 from etcdtui.ui.console import AboutMember, Console
 from etcdtui.ui.rendering.spans import Line, Span, fitted, spread, width_of
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.threads import load, run
-lazy from etcdtui.runtime.monitoring.history import History
 
 LIMITS = {"fsync": 0.01, "db_commit": 0.025}
 """Latency thresholds in seconds, by chart key. Above them, etcd's documentation calls a disk too slow."""

@@ -9,12 +9,12 @@ from textual.app import ComposeResult
 from textual.binding import Binding
 
 from etcdtui.model.text import sanitize, upper_first
+from etcdtui.ops.engine.action import Action
 from etcdtui.ui.keymap import KEYS, NOT_IN_PALETTE, format_key
 from etcdtui.ui.rendering.spans import Span
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.widgets.filter import FilterField
 from etcdtui.ui.widgets.listing import Entry
-lazy from etcdtui.ops.engine.action import Action
 
 SYNONYMS: Mapping[str, str] = {
     "action.start-node": "up boot run",

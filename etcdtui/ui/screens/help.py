@@ -8,10 +8,10 @@ from textual.binding import Binding
 from etcdtui.config.profiles import OwnCommand
 from etcdtui.model.cluster import ACTIVITY_GLYPH, GLYPHS
 from etcdtui.model.text import sanitize
+from etcdtui.ops.engine.action import Action
 from etcdtui.ui.keymap import GROUPS, KEYS, NOT_IN_PALETTE, format_key
 from etcdtui.ui.rendering.spans import Line, Span, width_of
 from etcdtui.ui.screens.panel import Panel
-lazy from etcdtui.ops.engine.action import Action
 
 COLUMN_WIDTH = 38
 """Width in cells of a column of short entries. Two fit into 80 cells."""

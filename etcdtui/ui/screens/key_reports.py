@@ -17,6 +17,8 @@ from etcdtui.ops.actions.purge.actions import PURGE
 from etcdtui.ops.shared.keys.names import to_text
 from etcdtui.runtime.keys.browser import KeyReader, PrefixSpace, count_writes
 from etcdtui.runtime.keys.change_log import ChangeLog, KeyChange
+from etcdtui.runtime.session import Session
+from etcdtui.ui.console import Console
 from etcdtui.ui.rendering.key_preview import clock
 from etcdtui.ui.rendering.spans import Line, Span, fitted, rule
 from etcdtui.ui.rendering.value_diff import MAX_LINES, diff_lines
@@ -24,8 +26,6 @@ from etcdtui.ui.screens.lists.base import ListAction, ListColumn, ListScreen
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.widgets.feed import Feed
 from etcdtui.ui.widgets.tables import Grid, Lines
-lazy from etcdtui.runtime.session import Session
-lazy from etcdtui.ui.console import Console
 
 WRITE_COUNT_WINDOW = 10.0
 """Length of the period in which writes are counted, in seconds."""

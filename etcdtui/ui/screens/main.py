@@ -3,7 +3,7 @@
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
-from typing import ClassVar
+from typing import TYPE_CHECKING, ClassVar
 
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
@@ -28,7 +28,9 @@ from etcdtui.ui.widgets.filter import FilterField
 from etcdtui.ui.widgets.tables import Grid, Lines
 from etcdtui.ui.widgets.timeline import Timeline
 from etcdtui.ui.widgets.waits import Wait
-lazy from etcdtui.providers.setup.vacancy import Vacancy
+
+if TYPE_CHECKING:
+    from etcdtui.providers.setup.vacancy import Vacancy
 
 PANES = ("endpoints", "members", "timeline")
 HEADER_LINES = 2

@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from typing import cast
 
 from etcdtui.model.views.member_names import SAME_NAMES
+from etcdtui.ui.console import Console
 from etcdtui.ui.rendering.spans import Line, Span
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.widgets.listing import Entry
-lazy from etcdtui.ui.console import Console
 
 
 class PlanPanel[T](Panel[T]):

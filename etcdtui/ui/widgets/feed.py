@@ -7,9 +7,9 @@ from contextlib import ExitStack
 from typing import Any
 
 from etcdtui.errors import EtcdtuiError
+from etcdtui.ui.screens.text import Sheet
 from etcdtui.ui.threads import post, run
 from etcdtui.ui.widgets.waits import Wait, waiting
-lazy from etcdtui.ui.screens.text import Sheet
 
 
 class Feed[T]:

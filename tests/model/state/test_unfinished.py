@@ -7,7 +7,8 @@ from dataclasses import replace
 import msgspec
 import pytest
 
-from etcdtui.model.state.unfinished import UNREADABLE, OperationRecord, encode_records, parse_records
+from etcdtui.model.state.record_parser import parse_records
+from etcdtui.model.state.unfinished import UNREADABLE, OperationRecord, encode_records
 
 RECORD = OperationRecord(
     "a1", "b2", "restore", "alice@ops", "2026-01-02T03:04:05+00:00", ("n1:/data.shelf-a1",), 3, 2**63

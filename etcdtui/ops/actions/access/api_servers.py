@@ -14,6 +14,7 @@ from etcdtui.model.state import client_access
 from etcdtui.model.state.client_access import ROOT, ApiClient
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
+from etcdtui.ops.actions.certs.root_login import dial_as_root, find_ca_key
 from etcdtui.ops.actions.settings.set_unset import review_lines
 from etcdtui.ops.arguments.access import GrantRoot
 from etcdtui.ops.arguments.nodes import QuorumAfterLoss
@@ -27,9 +28,8 @@ from etcdtui.ops.shared.maintenance.executors import voter
 from etcdtui.ops.shared.reconfigure import NodeChange, Restart, change_steps
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import has_hosts, settings_of
+from etcdtui.providers.certs.parse import common_name_of, load
 from etcdtui.suggestions import Command
-lazy from etcdtui.ops.actions.certs.root_login import dial_as_root, find_ca_key
-lazy from etcdtui.providers.certs.parse import common_name_of, load
 
 
 def plan_allow(request: Request) -> Plan:

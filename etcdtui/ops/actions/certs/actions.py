@@ -1,13 +1,13 @@
 """The actions. Their planners are imported late, because cryptography loads slowly."""
 
 from etcdtui.ops.actions.certs import executors  # noqa: F401  # it registers the steps
+from etcdtui.ops.actions.certs.kubeadm import plan_kubeadm_renewal
 from etcdtui.ops.actions.certs.options import RenewOptions, RotateOptions
+from etcdtui.ops.actions.certs.renew import plan_renewal
+from etcdtui.ops.actions.certs.rotate import plan_rotation
 from etcdtui.ops.engine.action import Action, Reach, Request, Scope
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.providers.base import Provider
-lazy from etcdtui.ops.actions.certs.kubeadm import plan_kubeadm_renewal
-lazy from etcdtui.ops.actions.certs.renew import plan_renewal
-lazy from etcdtui.ops.actions.certs.rotate import plan_rotation
 
 
 def _plan_renewal(request: Request) -> Plan:

@@ -3,6 +3,13 @@
 from collections.abc import Mapping
 
 from etcdtui.ops.actions.certs import neighbors
+from etcdtui.ops.actions.certs.issuing import (
+    are_kubeadm_files_valid,
+    change_here,
+    is_served,
+    new_files,
+    record_round,
+)
 from etcdtui.ops.arguments.certs import (
     NewFiles,
     RecordRound,
@@ -19,13 +26,6 @@ from etcdtui.ops.engine.verifications import CheckResult
 from etcdtui.ops.shared.reconfigure import producer, verifier
 from etcdtui.providers.capabilities import control_planes
 from etcdtui.providers.operation import Operation
-lazy from etcdtui.ops.actions.certs.issuing import (
-    are_kubeadm_files_valid,
-    change_here,
-    is_served,
-    new_files,
-    record_round,
-)
 
 
 @producer("certs.files")

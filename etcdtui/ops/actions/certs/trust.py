@@ -4,15 +4,15 @@ The functions import what needs cryptography, because that loads slowly.
 """
 
 from etcdtui.model.notes import Note, warning
+from etcdtui.ops.actions.certs.issuing import Rotation, bundle_file
+from etcdtui.ops.actions.certs.renew import ROTATE_CA
 from etcdtui.ops.arguments.certs import NewFiles, RecordRound
 from etcdtui.ops.arguments.settings import Reconfigure, Restart
 from etcdtui.ops.engine.answers import Veto
 from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.clients.lockout import api_clients
-lazy from etcdtui.ops.actions.certs.issuing import Rotation, bundle_file
-lazy from etcdtui.ops.actions.certs.renew import ROTATE_CA
-lazy from etcdtui.providers.certs.parse import load, trust_anchor
+from etcdtui.providers.certs.parse import load, trust_anchor
 
 
 def check_round_keeps_clients(facts: Facts) -> Answers:

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import asdict, dataclass, field, replace
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from etcdtui import paths
 from etcdtui.config.record_names import record_name
@@ -18,7 +18,9 @@ from etcdtui.config.state_file import read_record
 from etcdtui.debug_log import suppress
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.unknown import Unknown
-lazy from etcdtui.providers.offline.data_dir import StoredData
+
+if TYPE_CHECKING:
+    from etcdtui.providers.offline.data_dir import StoredData
 
 
 @dataclass(frozen=True, slots=True)

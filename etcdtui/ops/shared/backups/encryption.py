@@ -1,7 +1,6 @@
 """Encrypts snapshots for a public key, in the format of age (https://age-encryption.org), with pyrage."""
 
 from collections.abc import Iterable, Iterator
-from importlib import import_module
 from pathlib import Path
 from typing import Any
 
@@ -14,16 +13,20 @@ from etcdtui.providers.certs.client import clean_pem
 from etcdtui.suggestions import Option
 from etcdtui.user_files import decode_text, read_user_file, user_path
 
+try:
+    import pyrage
+except ImportError:
+    pyrage = None
+
 SUFFIX = ".age"
 MAGIC = b"age-encryption.org/"
 _EXPECTED = "expected a public key of age (age1...) or SSH (ssh-ed25519 ..., ssh-rsa ...)"
 
 
 def _pyrage() -> Any:
-    try:
-        return import_module("pyrage")
-    except ImportError:
-        raise UsageError("encryption needs the package pyrage", install_command("pyrage")) from None
+    if pyrage is None:
+        raise UsageError("encryption needs the package pyrage", install_command("pyrage"))
+    return pyrage
 
 
 def parse_recipient(text: str) -> object:

@@ -12,7 +12,6 @@ from collections.abc import Callable, Generator, Iterator
 from concurrent.futures import Future, wait
 from datetime import timedelta
 from functools import partial
-from importlib import import_module
 from pathlib import Path
 from typing import Any, NamedTuple, Protocol
 
@@ -25,6 +24,11 @@ from etcdtui.ops.shared.backups.snapshots import SnapshotError
 from etcdtui.paths import install_command
 from etcdtui.tasks import Tasks
 from etcdtui.user_files import user_path
+
+try:
+    import obstore.store
+except ImportError:
+    obstore = None
 
 Write = Callable[[bytes], None]
 """Takes the next chunk of an object."""
@@ -167,13 +171,10 @@ class Bucket:
 
     def __init__(self, address: BucketAddress) -> None:
         self.address = address
-        try:
-            self._obstore: Any = import_module("obstore")
-            self._stores: Any = import_module("obstore.store")
-        except ImportError:
+        if obstore is None:
             hint = install_command("obstore")
-            raise UsageError(f"{address}: object storage needs the package obstore", hint) from None
-        self._errors = (self._obstore.exceptions.BaseError, OSError, ValueError)
+            raise UsageError(f"{address}: object storage needs the package obstore", hint)
+        self._errors = (obstore.exceptions.BaseError, OSError, ValueError)
         self._options = credentials.options(address.cloud, os.environ)
         self._quick, self._transfer = self._client(_QUICK), self._client(_TRANSFER)
 
@@ -199,7 +200,7 @@ class Bucket:
             "client_options": {**self._options["client_options"], "timeout": timedelta(seconds=timeout)},
         }
         with self._storage_errors():
-            return getattr(self._stores, kind)(self.address.bucket, **options)
+            return getattr(obstore.store, kind)(self.address.bucket, **options)
 
     @contextlib.contextmanager
     def _storage_errors(self, name: str = "") -> Iterator[None]:
@@ -235,16 +236,14 @@ class Bucket:
     def sizes(self) -> dict[str, int]:
         with self._storage_errors():
             try:
-                listing = self._request("list", "", lambda: self._obstore.list_with_delimiter(self._quick))
+                listing = self._request("list", "", lambda: obstore.list_with_delimiter(self._quick))
                 objects = listing["objects"]
             except self._errors as error:
                 if not re.search(_INVALID_KEY, _error_text(error)):
                     raise
                 # obstore rejects a whole listing that has a key such as prod//x or prod/./x. These keys sort
                 # before "0", and our names start with a hex digit. Only a recursive listing takes an offset.
-                objects = self._request(
-                    "list", "", lambda: self._obstore.list(self._quick, offset="0").collect()
-                )
+                objects = self._request("list", "", lambda: obstore.list(self._quick, offset="0").collect())
         sizes = {entry["path"].removeprefix(self.address.folder): entry["size"] for entry in objects}
         return {name: size for name, size in sizes.items() if name and "/" not in name}
 
@@ -254,7 +253,7 @@ class Bucket:
                 data = self._request(
                     "get",
                     name,
-                    lambda: self._obstore.get_range(self._quick, name, start=start, length=length),
+                    lambda: obstore.get_range(self._quick, name, start=start, length=length),
                 )
             except self._errors as error:
                 # The answer for an empty object.
@@ -265,17 +264,17 @@ class Bucket:
 
     def blocks(self, name: str) -> Iterator[bytes]:
         with self._storage_errors(name):
-            size = self._request("head", name, lambda: self._obstore.head(self._quick, name))["size"]
+            size = self._request("head", name, lambda: obstore.head(self._quick, name))["size"]
             # One request per block, because a single request for everything would hit the timeout.
             for start in range(0, size, _PART_BYTES):
                 span = {"start": start, "length": min(_PART_BYTES, size - start)}
-                get = partial(self._obstore.get_range, self._transfer, name, **span)
+                get = partial(obstore.get_range, self._transfer, name, **span)
                 yield bytes(self._request("get", name, get))
 
     def create(self, name: str, data: bytes) -> None:
-        exists = (self._obstore.exceptions.AlreadyExistsError, self._obstore.exceptions.PreconditionError)
+        exists = (obstore.exceptions.AlreadyExistsError, obstore.exceptions.PreconditionError)
         with self._storage_errors(name), suppress(*exists):
-            self._request("put", name, lambda: self._obstore.put(self._quick, name, data, mode="create"))
+            self._request("put", name, lambda: obstore.put(self._quick, name, data, mode="create"))
 
     def replace(self, name: str, data: bytes) -> None:
         with self._storage_errors(name):
@@ -284,7 +283,7 @@ class Bucket:
     def _put(self, name: str, data: bytes | Generator[bytes], **options: Any) -> None:
         """Write an object. If the server does not support checksums, continue without them."""
         try:
-            self._obstore.put(self._transfer, name, data, **options)
+            obstore.put(self._transfer, name, data, **options)
         except self._errors as error:
             if "checksum_algorithm" not in self._options or not _rejects_checksums(_error_text(error)):
                 raise
@@ -293,7 +292,7 @@ class Bucket:
             if not isinstance(data, bytes) and inspect.getgeneratorstate(data) != inspect.GEN_CREATED:
                 # Some of the stream is consumed, so only the next upload can succeed.
                 raise
-            self._obstore.put(self._transfer, name, data, **options)
+            obstore.put(self._transfer, name, data, **options)
 
     @contextlib.contextmanager
     def upload(self, name: str, expected: int) -> Iterator[Write]:
@@ -309,7 +308,7 @@ class Bucket:
 
     def delete(self, name: str) -> None:
         with self._storage_errors(name), suppress(FileNotFoundError):
-            self._request("delete", name, lambda: self._obstore.delete(self._quick, name))
+            self._request("delete", name, lambda: obstore.delete(self._quick, name))
 
 
 def _error_text(error: BaseException) -> str:

@@ -13,16 +13,11 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from etcdtui.debug_log import logger, suppress
-from etcdtui.deferred_imports import deferred_imports
-from etcdtui.tasks import Tasks
-
-# paramiko needs invoke only for its own ssh_config parser.
-with deferred_imports("invoke", in_any_thread=True):
-    import paramiko
+import paramiko
 from paramiko.ssh_exception import ChannelException as ChannelException
 from paramiko.ssh_exception import IncompatiblePeer, SSHException
 
+from etcdtui.debug_log import logger, suppress
 from etcdtui.errors import NotYet, ProviderError
 from etcdtui.model.text import sanitize
 from etcdtui.providers.ssh.connection import choice, proxy_login
@@ -47,7 +42,7 @@ from etcdtui.providers.ssh.connection.openssh import login as openssh
 from etcdtui.providers.ssh.connection.openssh.master import Master
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.connection.tunnel import ProxyCommandSocket
-from etcdtui.tasks import close_when_done
+from etcdtui.tasks import Tasks, close_when_done
 
 
 def describe_channel_error(error: ChannelException, server: str) -> str:

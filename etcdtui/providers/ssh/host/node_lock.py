@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING
 
 from etcdtui.errors import NodeError, NodesLocked, ProviderError
 from etcdtui.providers.script import Script, script, script_file
+from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.tasks import parallel
-lazy from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
 if TYPE_CHECKING:
     from etcdtui.providers.ssh.connection.commands.shell import Background

@@ -1,4 +1,4 @@
-"""Runs the `Finder` beside the polls. A cluster whose members all respond never imports it."""
+"""Runs the `Finder` beside the polls."""
 
 import time
 from collections.abc import Callable
@@ -8,10 +8,10 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.providers.parts.reading import NodeSearch, Polled
 from etcdtui.providers.ssh.connection.hop import CONNECT_TIMEOUT
+from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.inventory import HostInventory
+from etcdtui.providers.ssh.stopped.finder import Finder
 from etcdtui.tasks import Tasks
-lazy from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-lazy from etcdtui.providers.ssh.stopped.finder import Finder
 
 
 class StoppedMembers:

@@ -11,12 +11,12 @@ from etcdtui.config.profiles import DEMO
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.fleet import COLUMNS, GLYPHS, ClusterSummary, FleetCondition, cells
 from etcdtui.model.views.tables import Cell, ColumnLayout
+from etcdtui.runtime.fleet import Fleet
 from etcdtui.runtime.session import Session
 from etcdtui.ui.rendering.spans import Line, Span, cut, joined
 from etcdtui.ui.screens.lists.base import ListAction, ListColumn, ListScreen
 from etcdtui.ui.widgets.filter import FilterField
 from etcdtui.ui.widgets.waits import Wait, WaitLine
-lazy from etcdtui.runtime.fleet import Fleet
 
 CHANGE_POLL_INTERVAL = 0.25
 """Interval in seconds for checking the clusters for changes."""

@@ -8,7 +8,8 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 
 from etcdtui.model.formats import read_annotations
-from etcdtui.model.state.unfinished import OperationRecord, parse_records
+from etcdtui.model.state.record_parser import parse_records
+from etcdtui.model.state.unfinished import OperationRecord
 from etcdtui.providers.kube.statefulset.bitnami.scripts import (
     Files,
     file_at,

@@ -20,6 +20,7 @@ from etcdtui.model.settings.config_file import changed_file, load_or_empty
 from etcdtui.model.settings.scripts import changed_script, script_values
 from etcdtui.model.settings.setting import Changes, Setting, variable_of
 from etcdtui.model.settings.values import file_values
+from etcdtui.providers.certs.issue import sign_with
 from etcdtui.providers.kube.connection.api import ApiRequest
 from etcdtui.providers.kube.connection.permissions import RbacPermission
 from etcdtui.providers.kube.statefulset.observe.resources import (
@@ -35,7 +36,6 @@ from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.settings.node_config import read_config, read_launch
 from etcdtui.providers.kube.statefulset.settings.trial_start import try_settings
 from etcdtui.providers.settings.node_files import FileEdit, require_reviewed
-lazy from etcdtui.providers.certs.issue import sign_with
 
 Contents = Mapping[str, str | None]
 """Text by path or key, in base64 for a Secret. None is a key that does not exist."""

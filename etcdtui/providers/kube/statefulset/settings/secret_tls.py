@@ -5,13 +5,13 @@ import binascii
 import re
 from collections.abc import Iterable, Mapping
 
-lazy from cryptography import x509
+from cryptography import x509
 
 from etcdtui.errors import ProviderError, UsageError
 from etcdtui.etcd.access import ClientTls
 from etcdtui.model.text import sanitize
 from etcdtui.providers.certs.client import CERTIFICATE, PRIVATE_KEY, clean_pem
-lazy from etcdtui.providers.certs.parse import load, public_key_of, public_pem
+from etcdtui.providers.certs.parse import load, public_key_of, public_pem
 
 _CERT = ("tls.crt", "client.crt", "client.pem", "cert.pem", "etcd-client.crt")
 _KEY = ("tls.key", "client.key", "client-key.pem", "key.pem", "etcd-client.key")

@@ -10,7 +10,7 @@ import time
 from contextlib import suppress
 from typing import Any
 
-lazy import psutil
+import psutil
 
 from etcdtui.providers.ssh.connection.hop import CLOSE_CHECK_INTERVAL, Hop
 

@@ -8,7 +8,7 @@ import re
 import shlex
 from collections.abc import Callable, Sequence
 
-lazy import paramiko
+import paramiko
 
 from etcdtui.providers.script import Script
 

@@ -9,8 +9,8 @@ from concurrent.futures import Future
 from dataclasses import dataclass, field
 from functools import partial
 
-lazy import paramiko
-lazy from paramiko.ssh_exception import SSHException
+import paramiko
+from paramiko.ssh_exception import SSHException
 
 from etcdtui.debug_log import suppress, timed
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
@@ -23,10 +23,10 @@ from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.commands.launcher import OutputStream, launch
 from etcdtui.providers.ssh.connection.commands.result import MAX_OUTPUT, CommandResult, last_line
 from etcdtui.providers.ssh.connection.commands.sudo import Root, Sudo, logged_name, without_wrapper
+from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.connection.hop import SessionUse
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.tasks import close_when_done
-lazy from etcdtui.providers.ssh.connection.connection import Connection
 
 TIMEOUT = 10.0
 MAX_DESCRIPTION = 4000

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from contextlib import closing
 from pathlib import Path
 
-lazy import paramiko
+import paramiko
 
 from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize

@@ -6,19 +6,19 @@ import threading
 import time
 from collections.abc import Callable
 
+from etcdtui.model.state.record_parser import parse_records
 from etcdtui.model.state.unfinished import (
     MAX_RECORD_BYTES,
     RECORD_NAME,
     UNREADABLE,
     OperationRecord,
-    parse_records,
 )
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.preludes import EXISTS
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.commands.sudo import Root
+from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import PROBE_TIMEOUT, Host
-lazy from etcdtui.providers.ssh.host.files import Files
 
 READ_INTERVAL = 10.0
 """Minimum seconds between two reads. They run as root if possible, and sudo logs every call."""
