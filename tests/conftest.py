@@ -2,13 +2,17 @@
 
 import argparse
 import gc
+import importlib
 import itertools
 import os
+import pkgutil
 import shlex
 import shutil
 import signal
 import sys
+import sysconfig
 import tempfile
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -16,7 +20,10 @@ import pytest
 import pytest_timeout  # type: ignore[import-untyped]
 from hypothesis import HealthCheck, settings
 
+import etcdtui
+from etcdtui.imports import ON_REQUEST, resolve_lazy_imports
 from etcdtui.suggestions import Invocation
+from tests.support import import_guard
 from tests.support.isolation import DEMO_PORTS, SERVER_PORTS, pid_namespace, reserve
 from tests.support.kube import kube, place
 from tests.support.object_storage import NOWHERE
@@ -83,8 +90,39 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 
 def pytest_collection_finish() -> None:
-    """Keep the garbage collector from scanning all modules and tests again and again."""
+    """Import all code, because the tests call it without a command that would do so first."""
+    for module in pkgutil.walk_packages(etcdtui.__path__, "etcdtui."):
+        if module.name != "etcdtui.__main__":
+            importlib.import_module(module.name)
+    resolve_lazy_imports("etcdtui", *ON_REQUEST)
+    # Keep the garbage collector from scanning all modules and tests again and again.
     gc.freeze()
+
+
+@pytest.fixture(autouse=True)
+def no_import_in_workers() -> Iterator[None]:
+    """Fail a test if the guard has reported a thread, in this process or in one that it has started."""
+    report = Path(os.environ[import_guard.VARIABLE])
+    yield
+    with report.open("r+") as file:
+        text = file.read()
+        file.truncate(0)
+    if text:
+        pytest.fail(text, pytrace=False)
+
+
+def _start_import_guard(config: pytest.Config) -> None:
+    """Give this process its own report. Some tests start commands as another user, who must write to it."""
+    directory = tempfile.TemporaryDirectory(prefix="import-guard-")
+    config.add_cleanup(directory.cleanup)
+    report = Path(directory.name, "report")
+    report.touch()
+    report.chmod(0o666)
+    report.parent.chmod(0o711)
+
+    import_guard.set_up(sysconfig.get_path("purelib"))
+    os.environ[import_guard.VARIABLE] = str(report)
+    import_guard.start()
 
 
 @pytest.fixture
@@ -145,6 +183,7 @@ def pytest_configure(config: pytest.Config) -> None:
     """
     if not config.pluginmanager.has_plugin("tests.support.python_only"):
         _prepare_servers(config)
+    _start_import_guard(config)
     # Never offer an etcd that is installed on the machine that runs the tests.
     os.environ["ETCDTUI_HOST_ROOT"] = os.devnull
     # The console uses colors only if its terminal supports them.
