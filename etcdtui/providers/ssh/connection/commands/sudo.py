@@ -8,7 +8,7 @@ from dataclasses import replace
 from enum import StrEnum
 from functools import partial
 
-lazy import paramiko
+import paramiko
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError

@@ -14,8 +14,8 @@ from etcdtui.providers.ssh.connection.commands.result import CommandResult
 from etcdtui.providers.ssh.connection.commands.shell import checked
 from etcdtui.providers.ssh.host.detect.unit import journal
 from etcdtui.providers.ssh.host.host import Host
-lazy from etcdtui.providers.ssh.host.service.manager import Manager
-lazy from etcdtui.providers.ssh.host.service.managers import manager_of
+from etcdtui.providers.ssh.host.service.manager import Manager
+from etcdtui.providers.ssh.host.service.managers import manager_of
 
 _MAX_MATCHES = 20_000
 _SHARED_LOG_LINES = 20_000
