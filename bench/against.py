@@ -82,8 +82,10 @@ def compare_ssh(both: Comparison) -> None:
         profile = ssh.write_plain_profile(both.root / "ours", config)
         status = partial(seconds, command, *ETCDTUI, "status", *profile)
         grid = partial(console.first_frame, [*ETCDTUI, "launch", *profile], "3 of 3 voters healthy")
+        frame = partial(console.first_frame, [*ETCDTUI, "launch", *profile], "Quit|quit")
 
         both.measure("`status` of 3 SSH hosts", "s", status, 15)
+        both.measure("their first frame", "ms", frame, 11)
         with ssh.behind_jump_host(config, jump_port):
             both.measure("`status` behind a jump host", "s", status, 11)
             both.measure("the same with OpenSSH", "s", partial(status, "--ssh-transport", "openssh"), 7)

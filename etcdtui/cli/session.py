@@ -2,6 +2,7 @@
 
 import argparse
 import contextlib
+import os
 import sys
 import time
 from collections.abc import Iterator
@@ -27,7 +28,7 @@ from etcdtui.model.cluster import State
 from etcdtui.model.state.availability import reason_of
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import Provider
-from etcdtui.providers.factory import import_provider, open_provider
+from etcdtui.providers.factory import connect_and_import, create_provider, open_provider
 from etcdtui.runtime import lost_terminal
 from etcdtui.runtime.session import Session
 lazy from etcdtui.runtime.keys.revisions import NothingAnswers
@@ -60,9 +61,7 @@ def opened(
     # Bootstrapping sets this password for root, so it must be confirmed.
     new = getattr(args, "action", "") == "bootstrap" and not args.dry_run
     ask = ask_password(new=new)
-    with deferred_signals():
-        import_provider(profile)
-    provider = open_provider(profile, ask=ask, prompter=terminal_prompter())
+    provider = create_provider(profile, os.environ, ask, terminal_prompter())
     Output.cluster = provider.name
     Output.shortens_cluster = provider.is_ad_hoc and bool(set(",/@") & set(provider.name))
     # A timer's command must not use up a result that is meant for the operator.
@@ -101,6 +100,7 @@ def running(
     with contextlib.ExitStack() as on_failure:
         on_failure.callback(provider.close)
         with deferred_signals():
+            connect_and_import(provider, profile)
             session = Session.of(provider, profile, settings, read_only=read_only, quick=quick)
         on_failure.pop_all()
     with contextlib.closing(session):

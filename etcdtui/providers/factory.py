@@ -86,6 +86,14 @@ def import_provider(profile: Profile) -> None:
     codecs.lookup("idna")  # `socket.getaddrinfo` imports it
 
 
+def connect_and_import(provider: Provider, profile: Profile) -> None:
+    """Like `import_provider`, but SSH logins proceed meanwhile. Their workers use no lazy name."""
+    if profile.kind == "ssh":
+        codecs.lookup("idna")
+        provider.observer.start_connecting()
+    import_provider(profile)
+
+
 def open_provider(
     profile: Profile,
     *,
@@ -105,12 +113,13 @@ def open_provider(
         ProviderError: if the local cluster does not exist.
     """
     import_provider(profile)
-    return _create(profile, environ, ask, prompter)
+    return create_provider(profile, environ, ask, prompter)
 
 
-def _create(
+def create_provider(
     profile: Profile, environ: Mapping[str, str], ask: AskPassword | None, prompter: Prompter | None
 ) -> Provider:
+    """Like `open_provider`, without its imports. `connect_and_import` must follow in the main thread."""
     provider = adapt(_open(profile, environ, ask, prompter))
     provider.is_ad_hoc = profile.is_ad_hoc
     provider.former_names = profile.former_names
@@ -149,17 +158,17 @@ def open_for_console(
 ) -> OpenedProvider:
     """Return a profile's provider for a console. A local cluster is created if it does not exist.
 
-    The first frame need not wait for the provider's libraries, so call `import_provider` before it connects.
+    The first frame need not wait for the provider's libraries, so call `connect_and_import` after it.
     The other arguments and the errors are the same as for `open_provider`.
 
     Args:
         chooser: lets the user choose if several clusters match; None if not interactive.
     """
     if profile.kind == "kube":
-        pods = cast("KubePods", _create(profile, environ, ask, prompter))
+        pods = cast("KubePods", create_provider(profile, environ, ask, prompter))
         return _kube_for_console(cast("KubeProfile", profile), pods, chooser)
     if not isinstance(profile, LocalProfile):
-        other = _create(profile, environ, ask, prompter)
+        other = create_provider(profile, environ, ask, prompter)
         if profile.kind == "ssh":
             return _ssh_for_console(cast("SshProfile", profile), other, chooser)
         connect = partial(other.observer.connect, ALL_HOSTS_CONNECT_TIMEOUT)

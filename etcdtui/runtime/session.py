@@ -61,6 +61,7 @@ MAX_EVENTS = 2000
 """The number of events that the timeline retains."""
 FIRST_ANSWER_WAIT = 3.0
 """Seconds before a cluster that has never responded is reported as down. It may still be starting."""
+_EARLY_POLL_INTERVAL = 0.1
 CLOSE_TIMEOUT = 0.5
 """Seconds that `close` waits for the tasks, after it has closed the connections that they may block on."""
 
@@ -211,14 +212,25 @@ class Session:
 
         self._poller.start(connected_since)
 
-    def poll_early(self, connected_since: float, timeout: float) -> None:
-        """Start the poller of a quick session, and update the state within `timeout` seconds."""
+    def poll_early(self, connected_since: float, timeout: float, is_interrupted: Callable[[], bool]) -> None:
+        """Start the poller of a quick session, and wait up to `timeout` seconds for a member's response."""
         deadline = time.monotonic() + timeout
         self.watch_plans()
         # Finding the endpoints can block or fail. `start` reports the error later.
         starting = self.tasks.submit("start", partial(self._poller.start, connected_since))
-        if futures.wait([starting], timeout).done and starting.exception() is None:
-            self._keep_latest(self._poller.settled(deadline))
+        while time.monotonic() < deadline and not is_interrupted():
+            if not futures.wait([starting], _EARLY_POLL_INTERVAL).done:
+                continue
+            if starting.exception() is not None:
+                return
+
+            state = self._poller.settled(time.monotonic() + _EARLY_POLL_INTERVAL)
+            if state.answers or not state.pending:
+                break
+
+        if starting.done() and starting.exception() is None:
+            # A frozen member must not delay the others for long.
+            self._keep_latest(self._poller.settled(time.monotonic() + 2 * _EARLY_POLL_INTERVAL))
 
     def end_quick_start(self) -> None:
         """Publish the following polls. The main thread must have resolved the lazy imports."""

@@ -49,8 +49,8 @@ INTERRUPTED_INTERVAL = 5.0
 """Interval in seconds between checks for interrupted plans."""
 METRICS_INTERVAL = 5.0
 """Interval in seconds between polls of the members' metrics."""
-FIRST_POLL_WAIT = 0.2
-"""Maximum seconds that the imports after the first frame wait for the first poll, so that it is shown."""
+FIRST_POLL_WAIT = 1.5
+"""Maximum seconds that the imports after the first frame wait for a member's response, to show it first."""
 _DEFAULTS = UiSettings()
 DAMAGE_WARNING_DURATION = 20.0
 
@@ -227,11 +227,12 @@ class EtcdtuiApp(AppActions):
         self.call_after_refresh(self._import_and_begin)
 
     def _show_first_poll(self) -> None:
-        """Connect and poll, and show the state if it arrives at once. `_begin` takes the results."""
+        """Connect and poll, and show the state if it arrives soon. `_begin` takes the results."""
         since = time.monotonic()
         if self._prepare is not None:
             self._prepare = self.session.tasks.submit("prepare", self._prepare).result
-        self.session.poll_early(since, FIRST_POLL_WAIT)
+        prompter = self._prompter
+        self.session.poll_early(since, FIRST_POLL_WAIT, lambda: prompter is not None and prompter.is_asking)
         self.main.show(self.session.state())
 
     def _import_and_begin(self) -> None:

@@ -24,6 +24,11 @@ class ConsolePrompter:
         self._app: App[Any] | None = None
         self._answered: threading.Event | None = None
 
+    @property
+    def is_asking(self) -> bool:
+        """Whether a thread waits for a prompt, or for its answer."""
+        return self._lock.locked()
+
     def attach(self, app: App[Any]) -> None:
         self._app = app
         self._attached.set()

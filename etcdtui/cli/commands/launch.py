@@ -7,7 +7,6 @@ import shlex
 import sys
 import termios
 from collections.abc import Callable, Sequence
-from concurrent.futures import wait
 from functools import partial
 
 from etcdtui import exit_codes
@@ -27,7 +26,7 @@ from etcdtui.config.profiles import Config, LocalProfile, Profile, UiSettings
 from etcdtui.debug_log import suppress
 from etcdtui.errors import UsageError
 from etcdtui.model.text import plural
-from etcdtui.providers.factory import import_provider, open_for_console, stop_local
+from etcdtui.providers.factory import connect_and_import, open_for_console, stop_local
 from etcdtui.runtime import console_signals
 from etcdtui.runtime.session import Session
 from etcdtui.ui.app import EtcdtuiApp, run_console
@@ -38,9 +37,6 @@ lazy from etcdtui.providers.discovery import search, with_this_host
 lazy from etcdtui.runtime import startup
 lazy from etcdtui.runtime.demo.samples import run_client
 lazy from etcdtui.runtime.fleet import Fleet, NoCluster
-
-HEAD_START = 0.3
-"""Maximum seconds that the first frame waits for the connections to be started."""
 
 
 def launch(args: argparse.Namespace) -> int:
@@ -165,10 +161,6 @@ def _open(
         cleanup.finish(cluster.finish)
         session = Session.of(cluster.provider, profile, settings, quick=True)
         cleanup.close(session.close)
-        if profile.kind == "ssh":
-            # The logins then proceed while Textual is imported. A prompt waits until the console runs.
-            import_provider(profile)
-            wait([session.tasks.spawn("connect", cluster.provider.observer.start_connecting)], HEAD_START)
         session.target = shlex.join(_target(args, config, profile, is_new=begin == "bootstrap"))
         launched = session.watch_plans().expect_launch() if cluster.starts else lambda: None
 
@@ -186,6 +178,7 @@ def _open(
             clusters.adopt(session)
             return clusters
 
+        connect = partial(connect_and_import, cluster.provider, profile)
         app = EtcdtuiApp(
             session,
             settings,
@@ -196,7 +189,7 @@ def _open(
             demo=args.command == "demo",
             profiles=[profile, *config.profiles.values()],
             # Starting nodes needs the stored plans, and so the other imports.
-            import_provider=None if cluster.starts else partial(import_provider, profile),
+            import_provider=None if cluster.starts else connect,
         )
         code = _run(app)
     return code, cluster.instead()

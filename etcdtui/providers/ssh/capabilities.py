@@ -11,7 +11,6 @@ from etcdtui.config.remote import HostTls, SshProfile
 from etcdtui.debug_log import suppress
 from etcdtui.errors import CannotPlan, NodeError, NodesLocked, ProviderError
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.etcd.salvage.scratch import ScratchEtcd
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.leftovers import Leftover, Survey, Wanted
 from etcdtui.model.notes import Note
@@ -23,58 +22,59 @@ from etcdtui.model.state.client_access import ApiClient
 from etcdtui.model.state.dependents import Dependent
 from etcdtui.model.state.unfinished import OperationRecord
 from etcdtui.providers.capabilities import NewNode, Release
-from etcdtui.providers.certs.kubeadm import Kubeadm
-from etcdtui.providers.inspection import NodeAccess
-from etcdtui.providers.leftovers.directory_search import write_note_file
-from etcdtui.providers.offline.archive import Restore
-from etcdtui.providers.offline.data_dir import DataFiles, ShellFiles
-from etcdtui.providers.offline.sole_member import SoleMember
-from etcdtui.providers.offline.wal_dir import is_separate
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.parts.hosts import Installation, LaterRuns, Proposal
-from etcdtui.providers.settings.node_config import NodeConfig
 from etcdtui.providers.settings.node_files import FileEdit
-from etcdtui.providers.setup.host_setup import HostSetup
-from etcdtui.providers.ssh.connection.commands.sessions import NoSession
-from etcdtui.providers.ssh.connection.commands.sudo import Root
 from etcdtui.providers.ssh.connection.hop import Status
-from etcdtui.providers.ssh.host.data.scratch_etcd import on_host
-from etcdtui.providers.ssh.host.detect.access import host_access
-from etcdtui.providers.ssh.host.detect.mounts import host_storage
-from etcdtui.providers.ssh.host.detect.supervision import HostAction
-from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-from etcdtui.providers.ssh.host.join.provisioning import Provisioning, plan_decommission
-from etcdtui.providers.ssh.host.kubeadm.certs import KubeadmCerts
-from etcdtui.providers.ssh.host.kubeadm.control_plane import ControlPlane
-from etcdtui.providers.ssh.host.kubeadm.old_address import tasks_after_move
-from etcdtui.providers.ssh.host.node_lock import SshNodeLock, lock_hosts, who_locked
-from etcdtui.providers.ssh.host.releases.installation import HostInstallation
-from etcdtui.providers.ssh.host.releases.versions import (
+from etcdtui.tasks import parallel
+lazy from etcdtui.etcd.salvage.scratch import ScratchEtcd
+lazy from etcdtui.providers.certs.kubeadm import Kubeadm
+lazy from etcdtui.providers.inspection import NodeAccess
+lazy from etcdtui.providers.leftovers.directory_search import write_note_file
+lazy from etcdtui.providers.offline.archive import Restore
+lazy from etcdtui.providers.offline.data_dir import DataFiles, ShellFiles
+lazy from etcdtui.providers.offline.sole_member import SoleMember
+lazy from etcdtui.providers.offline.wal_dir import is_separate
+lazy from etcdtui.providers.settings.node_config import NodeConfig
+lazy from etcdtui.providers.setup.host_setup import HostSetup
+lazy from etcdtui.providers.ssh.connection.commands.sessions import NoSession
+lazy from etcdtui.providers.ssh.connection.commands.sudo import Root
+lazy from etcdtui.providers.ssh.host.data.scratch_etcd import on_host
+lazy from etcdtui.providers.ssh.host.detect.access import host_access
+lazy from etcdtui.providers.ssh.host.detect.mounts import host_storage
+lazy from etcdtui.providers.ssh.host.detect.supervision import HostAction
+lazy from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+lazy from etcdtui.providers.ssh.host.join.provisioning import Provisioning, plan_decommission
+lazy from etcdtui.providers.ssh.host.kubeadm.certs import KubeadmCerts
+lazy from etcdtui.providers.ssh.host.kubeadm.control_plane import ControlPlane
+lazy from etcdtui.providers.ssh.host.kubeadm.old_address import tasks_after_move
+lazy from etcdtui.providers.ssh.host.node_lock import SshNodeLock, lock_hosts, who_locked
+lazy from etcdtui.providers.ssh.host.releases.installation import HostInstallation
+lazy from etcdtui.providers.ssh.host.releases.versions import (
     Releases,
     checked_tarball,
     find_everywhere,
     plan_install,
     release_at,
 )
-from etcdtui.providers.ssh.host.required_tools import missing_tools
-from etcdtui.providers.ssh.host.service.kubelet import require_working
-from etcdtui.providers.ssh.host.service.later_runs import read_traces
-from etcdtui.providers.ssh.host.settings import reconfigure
-from etcdtui.providers.ssh.host.settings.addresses import host_addresses
-from etcdtui.providers.ssh.host.settings.node_config import read_config, read_launch, read_next_settings
-from etcdtui.providers.ssh.host.settings.recreate import recreate_steps
-from etcdtui.providers.ssh.host.settings.trial_start import try_settings
-from etcdtui.providers.ssh.host.shared_reads import read_shared
-from etcdtui.providers.ssh.host.tls.certificates import sign
-from etcdtui.providers.ssh.host_setup import Setup
-from etcdtui.providers.ssh.leftovers import find_on_hosts, remove_on_host, run_on
-from etcdtui.providers.ssh.peers import require_hosts, shared_api_endpoint
-from etcdtui.providers.ssh.stopped.given import locate
-from etcdtui.providers.ssh.stopped.replacing import locate_replaced
-from etcdtui.providers.ssh.stopped.saving import plan_save_command, proposal_of
-from etcdtui.providers.ssh.this_host import require_root
-from etcdtui.providers.tools import Work
-from etcdtui.tasks import parallel
+lazy from etcdtui.providers.ssh.host.required_tools import missing_tools
+lazy from etcdtui.providers.ssh.host.service.kubelet import require_working
+lazy from etcdtui.providers.ssh.host.service.later_runs import read_traces
+lazy from etcdtui.providers.ssh.host.settings import reconfigure
+lazy from etcdtui.providers.ssh.host.settings.addresses import host_addresses
+lazy from etcdtui.providers.ssh.host.settings.node_config import read_config, read_launch, read_next_settings
+lazy from etcdtui.providers.ssh.host.settings.recreate import recreate_steps
+lazy from etcdtui.providers.ssh.host.settings.trial_start import try_settings
+lazy from etcdtui.providers.ssh.host.shared_reads import read_shared
+lazy from etcdtui.providers.ssh.host.tls.certificates import sign
+lazy from etcdtui.providers.ssh.host_setup import Setup
+lazy from etcdtui.providers.ssh.leftovers import find_on_hosts, remove_on_host, run_on
+lazy from etcdtui.providers.ssh.peers import require_hosts, shared_api_endpoint
+lazy from etcdtui.providers.ssh.stopped.given import locate
+lazy from etcdtui.providers.ssh.stopped.replacing import locate_replaced
+lazy from etcdtui.providers.ssh.stopped.saving import plan_save_command, proposal_of
+lazy from etcdtui.providers.ssh.this_host import require_root
+lazy from etcdtui.providers.tools import Work
 
 
 class Hosts(Protocol):

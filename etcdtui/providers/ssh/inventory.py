@@ -13,18 +13,18 @@ from etcdtui.errors import EtcdtuiError, ProviderError
 from etcdtui.model.cluster import Member, Node
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.text import sanitize
-from etcdtui.providers.ssh.connection.commands.shell import Shell
-from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.connection.hop import Hop, HostId, parse_host
-from etcdtui.providers.ssh.connection.route import HopResolver, host_settings
 from etcdtui.providers.ssh.connection.secrets import Secrets
-from etcdtui.providers.ssh.host.detect.containers import SeveralClusters, initial_peers
-from etcdtui.providers.ssh.host.detect.detection import ServiceSettings
-from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-from etcdtui.providers.ssh.host.last_process import LastProcess
 from etcdtui.providers.ssh.naming import addresses_of, name_after_members, node_name, other_names
-from etcdtui.providers.ssh.this_host import leads_here, runs_same_etcd
 from etcdtui.tasks import Tasks
+lazy from etcdtui.providers.ssh.connection.commands.shell import Shell
+lazy from etcdtui.providers.ssh.connection.connection import Connection
+lazy from etcdtui.providers.ssh.connection.route import HopResolver, host_settings
+lazy from etcdtui.providers.ssh.host.detect.containers import SeveralClusters, initial_peers
+lazy from etcdtui.providers.ssh.host.detect.detection import ServiceSettings
+lazy from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+lazy from etcdtui.providers.ssh.host.last_process import LastProcess
+lazy from etcdtui.providers.ssh.this_host import leads_here, runs_same_etcd
 
 
 class Logins(Protocol):

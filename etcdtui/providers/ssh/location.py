@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator
 
 from etcdtui.model.location import Location
 from etcdtui.providers.machine import qualified
-from etcdtui.providers.ssh.host.host import Detection, Host
+lazy from etcdtui.providers.ssh.host.host import Detection, Host
 
 _DEFAULT_PEER_URL = "http://localhost:2380"
 

@@ -5,7 +5,7 @@ from urllib.parse import urlsplit
 
 from etcdtui.model.cluster import Member
 from etcdtui.providers.ssh.connection.hop import NODE_NAME, HostId
-from etcdtui.providers.ssh.host.host import Host
+lazy from etcdtui.providers.ssh.host.host import Host
 
 
 def name_after_members(hosts: Collection[Host], discovered: Container[HostId]) -> None:

@@ -28,7 +28,6 @@ from etcdtui.etcd.access import ClientTls, Credentials, Login
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.sockets import delete_directory, make_directory, new_path
 from etcdtui.model.cluster import DEFAULT_TIMEOUT, ClusterState, Member, Node, RunState
-from etcdtui.model.findings.hosts import drift
 from etcdtui.model.health import Finding
 from etcdtui.model.location import Location
 from etcdtui.model.state.advertised import CLIENT_PORT, is_loopback
@@ -36,29 +35,30 @@ from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.base import LoggedIn, NoPrompter, Prompter, Provider
 from etcdtui.providers.capabilities import NewNode
-from etcdtui.providers.certs.layout import TlsLayout
 from etcdtui.providers.parts.reading import Inspector, NodeSearch, Polled
 from etcdtui.providers.ssh import capabilities as parts
-from etcdtui.providers.ssh import peers, this_host
-from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.connection.hints import HintFile
 from etcdtui.providers.ssh.connection.hop import CONNECT_TIMEOUT, Hop, HostId, Status, parse_host
-from etcdtui.providers.ssh.connection.local import LocalConnection
 from etcdtui.providers.ssh.connection.secrets import Secrets
-from etcdtui.providers.ssh.doctor import check_connection
-from etcdtui.providers.ssh.endpoint import TunneledEndpoint, tls_files, with_member_certificate
-from etcdtui.providers.ssh.host.detect.detection import ServiceSettings
-from etcdtui.providers.ssh.host.detect.drift import check_host, host_facts
-from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-from etcdtui.providers.ssh.host.join.provisioning import Provisioning
-from etcdtui.providers.ssh.host.tls.certificates import read_layout
-from etcdtui.providers.ssh.host.tls.neighbors import find_neighbors, neighbor_host
 from etcdtui.providers.ssh.inventory import HostInventory
 from etcdtui.providers.ssh.location import location_of
 from etcdtui.providers.ssh.stopped.background import StoppedMembers
-from etcdtui.providers.ssh.stopped.finder import Finder
-from etcdtui.providers.ssh.stopped.other_hosts import OtherHosts
 from etcdtui.tasks import Tasks
+lazy from etcdtui.model.findings.hosts import drift
+lazy from etcdtui.providers.certs.layout import TlsLayout
+lazy from etcdtui.providers.ssh import peers, this_host
+lazy from etcdtui.providers.ssh.connection.connection import Connection
+lazy from etcdtui.providers.ssh.connection.local import LocalConnection
+lazy from etcdtui.providers.ssh.doctor import check_connection
+lazy from etcdtui.providers.ssh.endpoint import TunneledEndpoint, tls_files, with_member_certificate
+lazy from etcdtui.providers.ssh.host.detect.detection import ServiceSettings
+lazy from etcdtui.providers.ssh.host.detect.drift import check_host, host_facts
+lazy from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+lazy from etcdtui.providers.ssh.host.join.provisioning import Provisioning
+lazy from etcdtui.providers.ssh.host.tls.certificates import read_layout
+lazy from etcdtui.providers.ssh.host.tls.neighbors import find_neighbors, neighbor_host
+lazy from etcdtui.providers.ssh.stopped.finder import Finder
+lazy from etcdtui.providers.ssh.stopped.other_hosts import OtherHosts
 
 CLOSE_TIMEOUT = 0.5
 """Maximum seconds that `close` waits for ``ssh -G`` to be killed."""

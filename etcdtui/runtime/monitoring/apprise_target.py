@@ -2,6 +2,7 @@
 
 import hashlib
 import logging
+from importlib.util import find_spec
 from typing import Any
 from urllib.parse import parse_qs
 
@@ -31,15 +32,13 @@ class AppriseTarget:
         self._service, _, self._address = url.partition("://")
 
     def send(self, payload: Payload) -> TargetAnswer:
-        try:
-            notifier_class = apprise.Apprise
-        except ImportError:
+        if find_spec("apprise") is None:
             return TargetAnswer(
                 is_ok=False, text=f"the package apprise is missing: run {paths.install_command('apprise')}"
             )
 
         try:
-            answer = self._send(notifier_class(), payload)
+            answer = self._send(apprise.Apprise(), payload)
         except Exception as error:  # noqa: BLE001  # a fault in one of its plugins
             answer = TargetAnswer(is_ok=False, text=f"Apprise failed with {type(error).__name__}")
         return answer._replace(text=f"{self._service}: {answer.text}")

@@ -20,7 +20,6 @@ from etcdtui.providers.shared_calls import SharedCalls
 from etcdtui.providers.ssh.connection.commands.shell import Shell
 from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.connection.hints import Hints
-from etcdtui.providers.ssh.host.data.data_dir import DataDir
 from etcdtui.providers.ssh.host.data.records import HostRecords
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager, ServiceSettings, is_configured
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
@@ -32,12 +31,13 @@ from etcdtui.providers.ssh.host.detect.status import (
     mismatches,
     restarted_by,
 )
-from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import PROBE_TIMEOUT, Detection, Host
-from etcdtui.providers.ssh.host.releases.versions import Releases
-from etcdtui.providers.ssh.host.service.control import ServiceControl
-from etcdtui.providers.ssh.host.service.log import HostLog
-from etcdtui.providers.ssh.host.settings.reconfigure import Reconfiguration
+lazy from etcdtui.providers.ssh.host.data.data_dir import DataDir
+lazy from etcdtui.providers.ssh.host.files import Files
+lazy from etcdtui.providers.ssh.host.releases.versions import Releases
+lazy from etcdtui.providers.ssh.host.service.control import ServiceControl
+lazy from etcdtui.providers.ssh.host.service.log import HostLog
+lazy from etcdtui.providers.ssh.host.settings.reconfigure import Reconfiguration
 
 UNRESPONSIVE_GRACE = 5.0
 """Seconds that a running etcd may be unresponsive before this is reported. It may still be starting."""

@@ -8,11 +8,11 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.providers.parts.reading import NodeSearch, Polled
 from etcdtui.providers.ssh.connection.hop import CONNECT_TIMEOUT
-from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.inventory import HostInventory
 from etcdtui.providers.ssh.stopped.doubts import is_in_doubt
-from etcdtui.providers.ssh.stopped.finder import Finder
 from etcdtui.tasks import Tasks
+lazy from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+lazy from etcdtui.providers.ssh.stopped.finder import Finder
 
 
 class StoppedMembers:

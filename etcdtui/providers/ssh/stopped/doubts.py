@@ -3,7 +3,7 @@
 from collections.abc import Collection
 
 from etcdtui.providers.parts.reading import Polled
-from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+lazy from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
 
 def is_in_doubt(host: EtcdHost, hosts: Collection[EtcdHost], polled: Polled) -> bool:
