@@ -32,6 +32,7 @@ from etcdtui.model.health import Finding
 from etcdtui.model.location import Location
 from etcdtui.model.state.advertised import CLIENT_PORT, is_loopback
 from etcdtui.model.state.events import Event, Severity
+from etcdtui.model.state.membership import member_by_urls
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.base import LoggedIn, NoPrompter, Prompter, Provider
 from etcdtui.providers.capabilities import NewNode
@@ -406,6 +407,8 @@ class SshProvider(Provider, LoggedIn):
         self._listed_urls = frozenset(url for member in members for url in member.client_urls)
         self._listed_members = members
         self._inventory.learn(members)
+        for host in self._inventory.confirmed():
+            host.was_listed |= member_by_urls(members, host.etcd.peer_urls) is not None
         self.stopped.begin_listing(has_member_list=bool(members))
 
     def search(self, polled: Polled) -> NodeSearch:

@@ -150,6 +150,22 @@ def test_copy_with_writes_of_its_own_needs_consent_for_a_replacement(lab, by_han
     assert by_hand.sh("n3", f"ls -d /srv/copy/member {FOLDER}/n3.etcd.aside-*/member").count("\n") == 2
 
 
+def test_process_that_lost_its_data_is_replaced_and_a_removed_one_is_added_again(by_hand, cli):
+    """Both run ``./etcd``. In the middle of the replacement, no member has the URLs of the saved command."""
+    hosts = ("--ssh", ",".join(NODES))
+    by_hand.up()
+    assert cli("stop", "n3", *hosts, "--yes").returncode == 0
+    by_hand.sh("n3", f"mv {FOLDER} /srv/gone")
+    assert "fix: etcdtui replace-member n3" in cli("diagnose", *hosts).stdout
+
+    by_hand.sh("n3", f"mv /srv/gone {FOLDER}; rm -r {FOLDER}/n3.etcd")
+    for words in (("replace-member", "n3"), ("remove-member", "n2"), ("add-member",)):
+        done = cli(*words, *hosts, "--yes")
+        assert (done.returncode, "another command" in done.stderr) == (0, False), done.stderr
+    by_hand.assert_whole()
+    by_hand.sh("n2", f"test -d {FOLDER}/n2.etcd/member")
+
+
 @pytest.mark.long
 def test_open_console_replaces_a_member_whose_folder_is_gone(lab, by_hand, tmp_path):
     by_hand.up()

@@ -85,6 +85,8 @@ class EtcdHost(Host):
     ) -> None:
         super().__init__(name, connection, shell, configured, address, hints, container)
         self.records = HostRecords(self, lambda: self.files)
+        self.was_listed = False
+        """Whether a member list of this session has had its etcd's peer URL."""
         self.unused_copies: tuple[str, ...] = ()
         """The directories with the member's data that its replacement leaves as they are."""
         self.ask_cluster_id: Callable[[], int] = lambda: 0
@@ -128,6 +130,15 @@ class EtcdHost(Host):
         known = self.detection
         is_in_use = self.probed_pid is not None or known.has_failed_unit
         return known.is_standalone and is_in_use and not known.is_confirmed
+
+    @property
+    def may_be_leftover(self) -> bool:
+        """Whether it has only a command without data, and nothing ties that to this cluster.
+
+        In the middle of a replacement no member has its URLs, but the record of the plan is on the host.
+        """
+        is_tied = self.was_listed or self.records.known or self.records.unread
+        return self.detection.has_lost_process and not is_tied
 
     def is_address_of(self, member: Member) -> bool:
         """Return whether a member has this host's name, or one of its names in a URL."""

@@ -18,7 +18,7 @@ def is_in_doubt(host: EtcdHost, hosts: Collection[EtcdHost], polled: Polled) -> 
     own = [member for member in polled.members if urls & {*member.peer_urls, *member.client_urls}]
     if any(member.id in polled.answering for member in own):
         return False
-    if host.is_unconfirmed or (host.detection.has_lost_process and not own):
+    if host.is_unconfirmed or (host.may_be_leftover and not own):
         return True
 
     is_member_missing = any(member.id not in polled.answering for member in polled.members)

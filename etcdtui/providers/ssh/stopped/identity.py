@@ -66,7 +66,7 @@ def _compare_with_members(host: EtcdHost, others: Collection[EtcdHost], polled: 
     elif isinstance(ids, Unknown) or has_member_url:
         # The member may have lost its data there, unless that is somewhere else.
         is_other = bool(expected and ids != (0, 0) and examination.finds_other_data())
-    elif host.detection.is_standalone or host.detection.has_lost_process:
+    elif host.detection.is_standalone or host.may_be_leftover:
         is_other = True
     else:
         is_other = bool(cluster_id and expected)

@@ -1,11 +1,11 @@
 """Decides what a replacement does with a stopped, manually started member that is only partly there."""
 
-import posixpath
 from collections.abc import Mapping
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.providers.ssh.host.detect.detection import is_configured
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+from etcdtui.providers.ssh.host.join.new_host_install import is_wiped
 from etcdtui.providers.ssh.stopped.copies import Wanted
 from etcdtui.providers.ssh.stopped.examination import Examination, siblings_among
 from etcdtui.providers.ssh.stopped.given import locate
@@ -35,9 +35,7 @@ def locate_replaced(hosts: Mapping[str, EtcdHost], state: ClusterState, row: End
         host.refresh()
         return True
 
-    program = posixpath.join(host.etcd.cwd, host.etcd.program) if "/" in host.etcd.program else ""
-    if host.detection.has_lost_process and program.startswith("/") and not host.exists(program):
-        # A reboot has emptied /tmp, so nothing is left of the remembered command.
+    if is_wiped(host):
         host.rule_out()
         return True
     return False

@@ -1,5 +1,6 @@
 """Finds the accounts, directories, binaries and files that an additional host needs to match a sibling."""
 
+import posixpath
 import re
 import tempfile
 from collections.abc import Iterator, Sequence
@@ -40,6 +41,17 @@ PACKAGE_HINT = "if the package has started an unused etcd, stop it and move memb
 
 def exists(host: EtcdHost, path: str) -> bool:
     return host.shell.run_privileged(["test", "-e", path]).code == 0
+
+
+def full_path(program: str, cwd: str) -> str:
+    """Resolve ``./etcd``, if the working directory is known. A bare name is left to the PATH."""
+    return posixpath.normpath(posixpath.join(cwd, program)) if cwd and "/" in program else program
+
+
+def is_wiped(host: EtcdHost) -> bool:
+    """Return whether neither data nor binary of a remembered command is left, as in /tmp after a reboot."""
+    program = full_path(host.etcd.program, host.etcd.cwd)
+    return host.detection.has_lost_process and program.startswith("/") and not host.exists(program)
 
 
 def lacks_account(host: EtcdHost, user: str) -> bool:

@@ -1,7 +1,6 @@
 """Finds hosts without a member, provisions them like the other hosts, and decommissions or reuses them."""
 
 import contextlib
-import posixpath
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import replace
@@ -18,7 +17,7 @@ from etcdtui.model.state.advertised import is_loopback, parse_ip
 from etcdtui.model.state.membership import initial_cluster_flag
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.capabilities import NewNode
-from etcdtui.providers.operation import Operation
+from etcdtui.providers.operation import Operation, is_for_review
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.commands.shell import SAFELY, shown
 from etcdtui.providers.ssh.host.detect.detection import DetectedService
@@ -33,13 +32,21 @@ from etcdtui.providers.ssh.host.join.new_host_files import (
     kubespray_host,
     log_like,
 )
-from etcdtui.providers.ssh.host.join.new_host_install import PACKAGE_HINT, exists, permissions_like
+from etcdtui.providers.ssh.host.join.new_host_install import (
+    PACKAGE_HINT,
+    exists,
+    full_path,
+    is_wiped,
+    missing_binaries,
+    permissions_like,
+)
 from etcdtui.providers.ssh.host.join.requirements import check_host
 from etcdtui.providers.ssh.host.join.retirement import (
     forget_setup,
     is_remembered,
     recommission,
     record_retirement,
+    recorded_program,
 )
 from etcdtui.providers.ssh.host.service.manager import (
     Manager,
@@ -195,15 +202,19 @@ class Provisioning:
         elif host.available:
             memo = host.kept(RETIRED)
             others = self.siblings(host)
-            argv = () if memo.get("manifest") else memo.get("argv")
-            program = str(argv[0]) if argv else ""
+            program = recorded_program(memo)
             data_dir, wal_dir, account = (str(memo.get(key, "")) for key in ("data_dir", "wal_dir", "owner"))
             check_host(host, others[0] if others else host, program, data_dir, (), wal_dir, account)
         else:
             source = read(host)
             wal_dir = host.data_dir.wal_path()
             account = owner(host.files, source) if wal_dir else ""
-            check_host(host, host, program_of(source), host.data_dir.path(), (), wal_dir, account)
+            program = full_path(program_of(source), host.etcd.cwd)
+            if not is_for_review() and is_wiped(host) and (others := self.siblings(host)):
+                # A diagnosis tries the plan before `locate_replaced` has made this a blank host.
+                missing_binaries(host, others, program)
+                program = ""
+            check_host(host, host, program, host.data_dir.path(), (), wal_dir, account)
 
     def summarize(self, host: EtcdHost, node: NewNode) -> str:
         """Return the summary of `prepare`."""
@@ -283,9 +294,9 @@ class Provisioning:
 def _with_full_program(pattern: SettingsSource, cwd: str) -> SettingsSource:
     """Resolve ``./etcd``, unless the settings need that working directory too. A new host has another."""
     files = (path for name, path in pattern.settings.items() if path and name.endswith("-file"))
-    if "/" not in pattern.program or not all(path.startswith("/") for path in files):
+    if not all(path.startswith("/") for path in files):
         return pattern
-    return replace(pattern, program=posixpath.normpath(posixpath.join(cwd, pattern.program)))
+    return replace(pattern, program=full_path(pattern.program, cwd))
 
 
 def _is_unconfigured(host: EtcdHost) -> bool:

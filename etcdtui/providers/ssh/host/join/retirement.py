@@ -10,6 +10,7 @@ from etcdtui.providers.ssh.connection.commands.shell import checked
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.host import RETIRED
+from etcdtui.providers.ssh.host.join.new_host_install import full_path
 from etcdtui.providers.ssh.host.service.managers import manager_type
 from etcdtui.providers.ssh.host.settings.sources import SettingsSource, owner
 
@@ -59,6 +60,7 @@ def record_retirement(
         "ending": f"retired-{stamp}",
         "argv": [before.program, *detected.argv[1:]] if is_process else list(detected.argv),
         "env": dict(detected.env) if is_process else {},
+        "cwd": detected.cwd if is_process else "",
         "log": detected.log_file,
         "uid": detected.uid,
         "data_dir": detected.data_dir,
@@ -70,6 +72,12 @@ def record_retirement(
     host.keep(RETIRED, record)
 
 
+def recorded_program(record: Mapping[str, Any]) -> str:
+    """Return the binary of a retired member; empty if it came from a container image."""
+    argv = () if record.get("manifest") else record.get("argv", ())
+    return full_path(str(argv[0]), str(record.get("cwd", ""))) if argv else ""
+
+
 def is_remembered(host: EtcdHost) -> bool:
     """Return whether this cluster has decommissioned the host, and its previous setup is still there."""
     record = host.kept(RETIRED)
@@ -77,8 +85,7 @@ def is_remembered(host: EtcdHost) -> bool:
         return False
 
     # A new cluster with the same URLs and token has the same ID.
-    argv = () if record.get("manifest") else record.get("argv", ())
-    words = [argv[0] if argv else "", record.get("ending"), *record.get("files", ())]
+    words = [recorded_program(record), record.get("ending"), *record.get("files", ())]
     is_gone = host.shell.run_privileged(script(_IS_GONE, *map(str, words)))
     return not checked(is_gone, host.name).text
 

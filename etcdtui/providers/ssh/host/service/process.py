@@ -169,7 +169,8 @@ class PlainProcess(Manager):
         self.host.drop_command(stamp)
 
     def reinstate(self, record: Mapping[str, Any], detected: DetectedService) -> None:
-        self.host.keep_command(record["argv"], record["log"], detected.uid, env=record.get("env", {}))
+        env, cwd = record.get("env", {}), record.get("cwd", "")
+        self.host.keep_command(record["argv"], record["log"], detected.uid, env=env, cwd=cwd)
         self.host.refresh()
 
 
