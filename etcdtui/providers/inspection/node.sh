@@ -26,6 +26,7 @@ while [ $# != 0 ]; do
     word=$1; shift
     case $word in
     directory=/*) (of_directory "$mounts" "$root" "${word#*=}");;
+    directory=?*) [ -z "$cwd" ] || (of_directory "$mounts" "$root" "${word#*=}" "$cwd/");;
     source=*) of_source "${word#*=}";;
     uid=*) entry=$(getent passwd "${word#*=}") || entry=UNKNOWN; echo "manual ${entry%%:*} ${word#*=}";;
     --) break;;

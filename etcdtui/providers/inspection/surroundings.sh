@@ -38,9 +38,9 @@ of_use() { # PID
         cat /proc/[0-9]*/status | awk -v uid="$uid" '/^Uid:/ { own = $2 == uid }
             own && /^Threads:/ { sum += $2 } END { print "threads", sum + 0 }'
 }
-of_directory() {
+of_directory() { # MOUNTINFO ROOT PATH [PREFIX OF A RELATIVE PATH]
     local mountinfo="$1" root="$2" path="$3"
-    place=$path
+    place=${4-}$path
     while [ -n "$place" ] && [ ! -d "$root$place" ]; do
         # stat tells a missing target from one that this account may not see.
         if [ -z "$root" ] && [ -L "$place" ] &&

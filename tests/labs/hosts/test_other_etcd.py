@@ -156,7 +156,9 @@ def test_process_that_lost_its_data_is_replaced_and_a_removed_one_is_added_again
     by_hand.up()
     assert cli("stop", "n3", *hosts, "--yes").returncode == 0
     by_hand.sh("n3", f"mv {FOLDER} /srv/gone")
-    assert "fix: etcdtui replace-member n3" in cli("diagnose", *hosts).stdout
+    diagnosis = cli("diagnose", *hosts, "--verbose").stdout
+    assert "fix: etcdtui replace-member n3" in diagnosis
+    assert "a reboot loses the data of n1, n2" in diagnosis
 
     by_hand.sh("n3", f"mv /srv/gone {FOLDER}; rm -r {FOLDER}/n3.etcd")
     for words in (("replace-member", "n3"), ("remove-member", "n2"), ("add-member",)):
