@@ -29,7 +29,7 @@ _resolved: set[str] = set()
 
 
 def resolve_lazy_imports(*packages: str) -> None:
-    """Resolve the lazy names in the imported modules of these packages, and in those that this imports.
+    """Resolve the lazy names in the imported modules of these packages, and in the modules that this adds.
 
     A repeated call does nothing, and is safe in any thread.
     """

@@ -101,7 +101,7 @@ def pytest_collection_finish() -> None:
 
 @pytest.fixture(autouse=True)
 def no_import_in_workers() -> Iterator[None]:
-    """Fail a test if the guard has reported a thread, in this process or in one that it has started."""
+    """Fail a test if the guard has reported a thread, in this process or in a child process."""
     report = Path(os.environ[import_guard.VARIABLE])
     yield
     with report.open("r+") as file:

@@ -62,7 +62,7 @@ class Situation:
     is_data_checked: bool = False
     """Whether the planner needed `ClusterState.data_loss`, so that it is up to date."""
     is_reviewed: bool = True
-    """False for an automatic undo, which may run only what the review of the undone plan has covered."""
+    """False for an automatic undo, which may run only steps that the undone plan's review has covered."""
 
     @property
     def state(self) -> ClusterState:

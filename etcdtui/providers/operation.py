@@ -106,7 +106,7 @@ def together(operations: Sequence[Operation]) -> Operation:
 
 
 class StepObserver(Protocol):
-    """Learns what a step is about to run. It prevents that by raising an EtcdtuiError."""
+    """Sees a step's commands before they run. It prevents them by raising an EtcdtuiError."""
 
     def before_operation(self, operation: Operation) -> None: ...
     def before_start(self, method: StartMethod) -> None: ...

@@ -54,7 +54,7 @@ class _Guard:
 
     def on_import(self, name, globals=None, locals=None, fromlist=(), level=0):
         """Python calls `__import__` to resolve a lazy name, even if the module is imported already."""
-        # C code, such as that of `time.strptime`, passes the globals of its caller and a list.
+        # C code, as in `time.strptime`, passes the globals of its caller and a list.
         if globals and _is_ours(globals.get("__name__", "")) and not isinstance(fromlist, list):
             self._report(f"resolves {name} for {globals['__name__']}")
         return self._import(name, globals, locals, fromlist, level)

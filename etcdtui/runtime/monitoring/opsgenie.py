@@ -3,7 +3,7 @@
 The service answers every valid request with 202 and the ID of the request, and processes it later. Apprise
 takes that answer for success, and that ID for the alert's, so its request to close finds no alert.
 
-A request with the alias of an open alert of the account only raises that alert's count, and pages nobody.
+A request with the alias of an open alert of the account only raises that alert's count, and sends no page.
 Apprise sends one request for each responder, all with the same alias.
 Source: https://docs.opsgenie.com/docs/alert-api
 """
@@ -52,7 +52,7 @@ def confirm_creation(plugin: Any) -> TargetAnswer:
 
 
 def close(plugin: Any, note: str) -> TargetAnswer:
-    """Close the plugin's alert. While it is open, a new one with its alias pages nobody."""
+    """Close the plugin's alert. While it is open, a new one with its alias sends no page."""
     body = {"source": plugin.app_desc, "note": note} | ({"user": plugin.user} if plugin.user else {})
     request_ids = []
     # An alert that 0.5.0 or earlier has opened has the alias that all URLs share.

@@ -1,6 +1,6 @@
 """Each result of a systemd unit has a row, and only a unit that is at fault is blamed.
 
-The properties and the lines are those of systemd 252. A journal without `IGNORED` stands for 256.
+The properties and the lines come from systemd 252. A journal without `IGNORED` stands for 256.
 """
 
 import gzip

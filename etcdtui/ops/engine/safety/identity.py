@@ -45,7 +45,7 @@ def changed_membership(plan: Plan, state: ClusterState, done: int) -> str:
     """Describe how others have changed the members since the review; empty if they have not.
 
     Args:
-        done: the number of completed steps. After one that changes the members, any list is accepted.
+        done: the number of completed steps. After a step that changes the members, any list is accepted.
     """
     own_changes = Trait.CHANGES_MEMBERS | Trait.FOUNDS | Trait.REPLACES_DATA
     if plan.members is None or any(step.has(own_changes) for step in plan.steps[:done]):

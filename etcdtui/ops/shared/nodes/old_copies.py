@@ -14,7 +14,7 @@ from etcdtui.suggestions import Option
 def refuse_old_copy(provider: Provider, state: ClusterState, node: str, data: StoredData) -> None:
     """Raise OptionNeeded if the leader proves that found data is only an old copy.
 
-    etcd exits at the leader's first heartbeat then. A leader knows only what was acknowledged in its term.
+    etcd exits at the leader's first heartbeat then. A leader knows only the acknowledgements of its term.
     """
     leader = state.leader_row
     hosts = provider.host_access

@@ -86,7 +86,7 @@ class Examination:
         return ExaminationResult(unsearched=self._gap(traces))
 
     def finds_other_data(self) -> bool:
-        """Return whether a member has used data on this host, apart from that of the detected etcd."""
+        """Return whether a member has used data on this host, apart from the detected etcd's data."""
         host = self._host
         in_use = host.etcd.data_dir
         traces = search(host, [in_use, *_USUAL_FILES, *self._model_paths()])

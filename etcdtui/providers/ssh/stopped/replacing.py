@@ -1,4 +1,4 @@
-"""Decides what a replacement does with a stopped, manually started member that is only partly there."""
+"""Prepares the replacement of a stopped, manually started member that is only partly there."""
 
 from collections.abc import Mapping
 

@@ -113,7 +113,7 @@ class Found:
     is_chosen: bool = False
     """Whether the operator has named the data or the command, so that no record overrules it."""
     place: str = ""
-    """The directory at the other members' path, or else one that a file names. Empty if all may be copies."""
+    """The directory at the other members' path, or else named in a file. Empty if all may be copies."""
 
 
 @dataclass(frozen=True, slots=True)

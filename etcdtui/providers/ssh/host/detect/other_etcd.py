@@ -1,4 +1,4 @@
-"""Keeps a host's member apart from any other etcd there, such as the empty one that a package starts."""
+"""Keeps a host's member apart from any other etcd there, such as the empty etcd of a package."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from urllib.parse import urlsplit
@@ -13,7 +13,7 @@ _CLUSTER_SETTINGS = ("initial-advertise-peer-urls", "initial-cluster", "discover
 
 
 def is_standalone(settings: Mapping[str, str]) -> bool:
-    """Return whether these settings name no peer URL and no cluster, like those of a fresh package."""
+    """Return whether these settings name no peer URL and no cluster, as in a fresh package."""
     return "data-dir" in settings and not any(settings.get(name) for name in _CLUSTER_SETTINGS)
 
 

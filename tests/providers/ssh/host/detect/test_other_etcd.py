@@ -1,4 +1,4 @@
-"""A member beside another etcd. Canned probes prove nothing about what the script prints on a host."""
+"""A member beside another etcd. Canned probes prove nothing about the script's output on a host."""
 
 import copy
 from dataclasses import replace
