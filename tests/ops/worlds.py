@@ -66,8 +66,8 @@ _ATTRIBUTES = {
     HostAccess: "host_access", ControlPlanes: "control_planes",
 }  # fmt: skip
 _NOTHING_TO_REPORT = {
-    None: "blank_node obstacle plan_start_dependencies require_channels require_hosts require_kubelet "
-    "require_root save_records",
+    None: "blank_node obstacle plan_start_dependencies proposal require_channels require_hosts "
+    "require_kubelet require_root save_records",
     "": "archive_path leaving_reason read_note reverted_reason separate_wal_dir shared_api_endpoint "
     "template_problem",
     False: "deletes_volumes",

@@ -1,5 +1,6 @@
 """The walkthrough's cluster: three members that were started by hand in /tmp/etcd."""
 
+import json
 import shutil
 from concurrent.futures import ThreadPoolExecutor
 
@@ -94,6 +95,15 @@ class ByHand:
         tls = CLIENT_TLS.split() if self.scheme == "https" else []
         argv = (f"{FOLDER}/etcdctl", f"--endpoints={self.scheme}://{inner(machine)}:2379", *tls, *words)
         return wait_until(lambda: machine.run(*argv, check=False), f"{name} serves {words}", 60, 0.2)
+
+    def make_leader(self, name):
+        status = json.loads(self.until_ctl(name, "endpoint", "status", "-w", "json"))[0]["Status"]
+        member = status["header"]["member_id"]
+        if status["leader"] != member:
+            urls = [
+                f"{self.scheme}://{inner(other)}:2379" for other in self.lab.nodes if other.name != name
+            ]
+            self.until_ctl(name, f"--endpoints={','.join(urls)}", "move-leader", f"{member:x}")
 
     def assert_whole(self):
         for machine in self.lab.nodes:

@@ -58,6 +58,8 @@ def test_only_the_members_newest_data_is_started_and_a_script_needs_a_profile(la
     by_hand.up()
     by_hand.sh("n2", f"cp -a {FOLDER}/n2.etcd /srv/copy")
     by_hand.until_ctl("n2", "put", "/later", "yes")
+    # The next leader cannot prove that the copy is old, so only the newer data on the host shows that.
+    by_hand.make_leader("n2")
     by_hand.kill("n2")
     # A backup on a spare host, and another member's data, are not n2's node and data.
     shutil.copytree(f"/proc/{lab['n2'].init()}/root/srv/copy", lab.spare.root / "srv/copy")
