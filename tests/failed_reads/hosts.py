@@ -80,7 +80,7 @@ class Hosts(Site):
         subprocess.run([*enter, "sh", "-c", script, "sh", *argv], env={"GOMAXPROCS": "1"}, check=True)
 
     def _processes(self, n: int, word: str) -> list[psutil.Process]:
-        children = self._inits[n].children()
+        children = self._inits[n].children(recursive=True)
         return [child for child in children if child.name() == "etcd" and word in " ".join(child.cmdline())]
 
     def _settings(self, n: int, name: str, ports: tuple[int, int], members=ALL) -> dict[str, object]:
