@@ -54,6 +54,9 @@ def test_idle_writes_nothing_and_one_cell_at_most_200_bytes(
 @pytest.mark.slow
 def test_open_panel_writes_nothing_and_quit_restores_terminal(open_terminal: Opener) -> None:
     terminal = open_terminal()
+    # The first polls may still redraw the headline.
+    terminal.order("same 3")
+    terminal.settle()
     terminal.drawn("?")
     assert terminal.order("same 5") == b""
     terminal.drawn("\x1b")
