@@ -100,9 +100,7 @@ class ByHand:
         status = json.loads(self.until_ctl(name, "endpoint", "status", "-w", "json"))[0]["Status"]
         member = status["header"]["member_id"]
         if status["leader"] != member:
-            urls = [
-                f"{self.scheme}://{inner(other)}:2379" for other in self.lab.nodes if other.name != name
-            ]
+            urls = [f"{self.scheme}://{inner(other)}:2379" for other in self.lab.nodes if other.name != name]
             self.until_ctl(name, f"--endpoints={','.join(urls)}", "move-leader", f"{member:x}")
 
     def assert_whole(self):
