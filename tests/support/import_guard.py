@@ -1,4 +1,4 @@
-"""Reports each thread other than the main one that imports a module of etcdtui or resolves a lazy name.
+"""Reports each worker thread that imports a module of etcdtui or resolves a lazy name.
 
 `set_up` copies this file into the environment, with a ``.pth`` file that starts it in each Python process
 of the tests. Unlike a ``sitecustomize``, that also works where a test sets its own ``PYTHONPATH``. It imports

@@ -180,5 +180,5 @@ are derived:
 - ``Failed``: the directive whose command has failed, or ``setup`` for an exit status of systemd;
 - ``RunsEtcd``: whether ``ExecStart`` is etcd itself;
 - ``MainIsWrapper``: whether the unit's main process is not etcd. A wrapper that uses ``exec`` becomes etcd;
-- ``EndsAtOnce``: whether the run has ended within seconds, although nobody has stopped it.
+- ``EndsAtOnce``: whether the run has ended within seconds, although it was not stopped.
 """
