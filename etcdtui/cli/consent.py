@@ -5,6 +5,7 @@ from collections.abc import Sequence
 
 from etcdtui.config.yaml_tree import did_you_mean
 from etcdtui.model.text import sanitize
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.arguments.base import CHECKS
 from etcdtui.ops.arguments.bootstrap import NameTyped
 from etcdtui.ops.engine.consent import CHANGE_LOCK, Consent
@@ -14,7 +15,7 @@ from etcdtui.ops.preconditions import all_preconditions
 def parse_checks(text: str) -> list[str]:
     """Return the names in a value of --waive. Raises ArgumentTypeError."""
     names = [name.strip() for name in text.split(",")]
-    known = {*CHECKS, *(entry.name for entry in all_preconditions()), CHANGE_LOCK} - {NameTyped.check}
+    known = {*CHECKS, *(entry.name for entry in all_preconditions()), *Risk, CHANGE_LOCK} - {NameTyped.check}
 
     for name in names:
         if name == NameTyped.check:

@@ -9,6 +9,7 @@ from enum import StrEnum
 from typing import Any
 
 from etcdtui.model.text import sanitize
+from etcdtui.model.waivers import Risk
 from etcdtui.suggestions import Command
 
 
@@ -16,6 +17,7 @@ class NoteKind(StrEnum):
     EFFECT = "effect"
     """A consequence of a plan, for its review."""
     WARNING = "warning"
+    """An inconvenience. A harm needs a `Note.risk`."""
     TASK = "task"
     """Work that is left to the operator. The summary repeats the tasks of the review."""
     SUGGESTION = "suggestion"
@@ -73,6 +75,8 @@ class Note:
     lines: tuple[str, ...] = ()
     """Lines that are shown indented below the text, such as a diff."""
     topic: Topic = Topic.NONE
+    risk: Risk | None = None
+    """The harm that it predicts. The plan is then refused, until the operator accepts that risk."""
 
     def sentence(self, target: Sequence[str] = ()) -> str:
         """Return the text and the command, safe to print. `target` has the cluster's arguments."""
@@ -99,6 +103,11 @@ def routine(text: str) -> Note:
 
 def warning(text: str, command: Command | None = None, *, topic: Topic = Topic.NONE) -> Note:
     return Note(NoteKind.WARNING, text, command, topic=topic)
+
+
+def harm(risk: Risk, text: str, command: Command | None = None, *, topic: Topic = Topic.NONE) -> Note:
+    """Return a note that refuses its plan. The text names the harm, and then the safe way."""
+    return Note(NoteKind.WARNING, text, command, topic=topic, risk=risk)
 
 
 def unchecked(subject: str, reason: str, *, topic: Topic = Topic.NONE) -> Note:

@@ -106,7 +106,7 @@ from etcdtui.ops.arguments.rolling import (
 )
 from etcdtui.ops.arguments.settings import EndpointsStay, Reconfigure
 from etcdtui.ops.engine.guards import GUARDS
-from etcdtui.ops.engine.preconditions import Precondition, Repeat, Table
+from etcdtui.ops.engine.preconditions import Precondition, Repeat, Table, check_harms
 from etcdtui.ops.shared.checks.disk_space import check_database_space
 from etcdtui.ops.shared.checks.foreign_wal import ARCHIVE_WAL, check_wal_of_member
 from etcdtui.ops.shared.checks.observed import check_identity, check_settled
@@ -188,13 +188,14 @@ def _on_pods(provider: Provider) -> bool:
 
 PRECONDITIONS = (
     # -- by the type of step: these read only the polled state
+    Precondition("harms", _ALL_STEPS, check_harms, Repeat.NEVER, is_live=True),
     Precondition(Settled.check, _ALL_STEPS, check_settled, Repeat.NEVER, is_live=True),
     Precondition(OnlyCopy.check, _ALL_STEPS, check_only_copy, Repeat.BEFORE_STEP, is_live=True),
     Precondition(SameCluster.check, _ALL_STEPS, check_identity, Repeat.BEFORE_STEP, is_live=True),
     Precondition(DataIsOlder.check, (StartNode,), check_has_member, Repeat.NEVER, is_live=True),
     Precondition(NoCorruptAlarm.check, (StartNode, KillNode), check_no_corrupt_alarm,
                  Repeat.NEVER, is_live=True),
-    # -- by the type of step: these only veto, so they come before the slow reads
+    # -- by the type of step: these only refuse without a review, so they come before the slow reads
     Precondition(OthersHealthy.check, _ALL_STEPS, check_healthy_to_scale, Repeat.NEVER),
     Precondition("reaches-members", (AddMember, SetSize), check_pods_reach_members, Repeat.NEVER),
     Precondition("stays-learner", (UpdatePeerUrls,), check_stays_learner, Repeat.BEFORE_STEP),

@@ -5,8 +5,8 @@ import shutil
 import sqlite3
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import asdict, replace
 from dataclasses import fields as dataclass_fields
+from dataclasses import replace
 from itertools import product
 from pathlib import Path
 
@@ -26,7 +26,7 @@ from etcdtui.model.state.events import Severity
 from etcdtui.model.views.tables import member_objects, printed_columns, status_objects
 from etcdtui.ops.actions.members.steps import add_steps
 from etcdtui.ops.engine import plan as plans
-from etcdtui.ops.engine.answers import Answer
+from etcdtui.ops.engine.answers import Pass, answer_json
 from etcdtui.ops.engine.plan import Check, Expected, Outcome, Plan, Step, Summary, read_file
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.audit import AuditLog, Phase, Record, members_of
@@ -125,7 +125,7 @@ def test_released_json_fields_keep_their_types(release: Path, capsys: pytest.Cap
     plan = replace(plan, notes=(replace(task("so", Command("start", ("n1",))), lines=("a",)),))
     plan = replace(plan, location=Location((("directory", "a"),), (("local", "b"),)))
     verdicts, summary = (
-        [asdict(Answer(True, "", check=check))],
+        [answer_json(Pass("", check=check))],
         Summary("", "", ("a",), (task("b"),), (task("c"),)).to_json(),
     )
     print_outcome("planned", "", plan=plan, verdicts=verdicts, refused=False, file="f", summary=summary)

@@ -5,7 +5,7 @@ from unittest import mock
 import pytest
 
 from etcdtui.ops.engine import lock
-from etcdtui.ops.engine.answers import Answer
+from etcdtui.ops.engine.answers import Pass, Refusal
 from etcdtui.runtime.plans.planning import Planning
 from etcdtui.tasks import Tasks
 from tests.ops.engine.timing import LOCK, planned
@@ -13,8 +13,8 @@ from tests.ops.scripted import clock, cluster
 
 __all__ = ["clock", "cluster"]
 
-FREE, TAKEN, LATER = Answer(True, "free"), Answer(False, "taken"), Answer(True, "read later")
-UNWRITABLE = Answer(True, "no quorum", warning=True)
+FREE, TAKEN, LATER = Pass("free"), Refusal("taken"), Pass("read later")
+UNWRITABLE = Pass("no quorum", warning=True)
 
 
 @pytest.mark.parametrize(("early", "shown"), [(FREE, FREE), (TAKEN, LATER), (UNWRITABLE, LATER)])

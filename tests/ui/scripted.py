@@ -25,7 +25,7 @@ from etcdtui.model.cluster import (
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.ops.engine.action import Action, Field, Kind, Prompt, Request, Scope, prompts
-from etcdtui.ops.engine.answers import Answer
+from etcdtui.ops.engine.answers import Answer, Lift, Pass, Refusal
 from etcdtui.ops.engine.consent import NO_CONSENT, Consent
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, Step
 from etcdtui.ops.engine.records.audit import AuditLog
@@ -177,7 +177,12 @@ SCENES: Mapping[str, Callable[[], ClusterState]] = {
 
 
 def verdict(ok: bool, reason: str, overridable: bool = False) -> Answer:
-    return Answer(ok, reason, overridable, check=Check("scripted"))
+    check = Check("scripted")
+    return (
+        Pass(reason, check=check)
+        if ok
+        else Refusal(reason, Lift.WAIVER if overridable else Lift.REPAIR, check=check)
+    )
 
 
 def interrupted(plan_id: str, title: str, why: str) -> InterruptedPlan:

@@ -32,12 +32,12 @@ from etcdtui.model.notes import NoteKind, Topic
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.member_names import MemberNames
 from etcdtui.ops.engine.action import Kind
-from etcdtui.ops.engine.answers import Answer
+from etcdtui.ops.engine.answers import Answer, Refusal, answer_json, refusals_in
 from etcdtui.ops.engine.consent import NO_CONSENT, Consent, waivable
 from etcdtui.ops.engine.outage import intended_outages
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Waiver, plan_object, read_file
 from etcdtui.ops.engine.resume import InterruptedPlan
-from etcdtui.ops.engine.review import leading_warnings
+from etcdtui.ops.engine.review import warnings_of
 from etcdtui.ops.engine.runner import Progress
 from etcdtui.ops.registry import follow_up
 from etcdtui.ops.shared.cleanup.survey import describe_remaining
@@ -96,7 +96,7 @@ def _decide_and_offer(args: argparse.Namespace, session: Session, plan: Plan) ->
         print_error(f"{offer.action} is not possible now: {error}")
         return 0
     verdicts = session.verdicts(plan)
-    failed = [verdict for verdict in verdicts if not verdict.ok]
+    failed = refusals_in(verdicts)
     # The consent on the command line was meant for the first plan.
     print("\nNext:", _review(args, session, plan, verdicts, NO_CONSENT), file=sys.stderr)
     if not all(verdict.overridable for verdict in failed):
@@ -132,7 +132,7 @@ def decide(args: argparse.Namespace, session: Session, plan: Plan, **details: An
     if not args.yes:
         consent = _ask(args, session, plan, verdicts, **details)
     elif not _refusals(args, plan, verdicts):
-        for warning in leading_warnings(plan):
+        for warning in warnings_of(plan, verdicts):
             # The text of a loss may be unclear without the review's heading.
             heading = "data loss: " if warning.topic is Topic.LOSS else ""
             text = _named(session, warning.sentence(target_arguments(args)))
@@ -227,7 +227,7 @@ def _review(
 def _dry_run(
     args: argparse.Namespace, session: Session, plan: Plan, verdicts: Sequence[Answer], **details: Any
 ) -> int:
-    failed = [v for v in verdicts if not v.ok]
+    failed = refusals_in(verdicts)
     refused = _refusals(args, plan, verdicts)
     waived = [Waiver(v.check.name, v.reason) for v in failed if v not in refused]
     if args.output == "json":
@@ -239,7 +239,7 @@ def _dry_run(
             overridable=bool(failed) and all(verdict.overridable for verdict in failed),
             waivable=waivable(refused),
             waived=[dataclasses.asdict(waiver) for waiver in waived],
-            verdicts=[dataclasses.asdict(verdict) for verdict in verdicts],
+            verdicts=[answer_json(verdict) for verdict in verdicts],
             refused=bool(refused),
             **details,
         )
@@ -248,10 +248,9 @@ def _dry_run(
     return exit_codes.REFUSED if refused else 0
 
 
-def _refusals(args: argparse.Namespace, plan: Plan, verdicts: Sequence[Answer]) -> list[Answer]:
+def _refusals(args: argparse.Namespace, plan: Plan, verdicts: Sequence[Answer]) -> list[Refusal]:
     """Return the failed checks that the command's flags do not lift."""
-    consent = _valid_consent(args, plan)
-    return [verdict for verdict in verdicts if not consent.allows(verdict)]
+    return _valid_consent(args, plan).refusals_left(verdicts)
 
 
 def _valid_consent(args: argparse.Namespace, plan: Plan) -> Consent:

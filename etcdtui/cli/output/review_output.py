@@ -112,12 +112,12 @@ def _consent_lines(
     if waived := waivable(filter(consent.allows, verdicts)):
         yield f"Waived: {sanitize(', '.join(waived))}"
 
-    failed = [verdict for verdict in verdicts if not consent.allows(verdict)]
+    failed = consent.refusals_left(verdicts)
     if failed and all(verdict in outages for verdict in failed):
         if detail is not Detail.BRIEF:
             checks = sanitize(",".join(waivable(failed)))
             yield f"The outage needs the cluster's name at the prompt, or --waive {checks}"
-    elif all(verdict.overridable or verdict.loses_data for verdict in failed):
+    elif all(verdict.yields_to_consent for verdict in failed):
         if names := waivable(failed):
             yield upper_first(how_to_waive(names, plan.short_name))
         if any(verdict.loses_data for verdict in failed):

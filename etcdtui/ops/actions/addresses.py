@@ -29,12 +29,12 @@ from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.recovery import CheckNewestData, NoQuorum
 from etcdtui.ops.arguments.settings import EndpointsStay, Reconfigure
 from etcdtui.ops.engine.action import Action, Kind, Reach, Request, Scope, WordList, make_plan, option
-from etcdtui.ops.engine.answers import Veto, allow, refuse
+from etcdtui.ops.engine.answers import Lift, Pass, Refusal
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.node_data import read_data
 from etcdtui.ops.engine.plan import Plan, Step, checks, wait_step, with_guard
 from etcdtui.ops.engine.plan_migration import notes_of
-from etcdtui.ops.engine.preconditions import Answers, Facts
+from etcdtui.ops.engine.preconditions import Answers, Facts, optional
 from etcdtui.ops.engine.safety.service import read_dependents
 from etcdtui.ops.shared.ca_key import CaKeyOption
 from etcdtui.ops.shared.checks.archived_data import require_finished
@@ -241,7 +241,7 @@ def check_endpoints_stay(facts: Facts) -> Answers:
 
     dependents = read_dependents(facts.provider, args.nodes)
     for node, unknown in dependents.unread.items():
-        yield unknown.about(f"whether an API server depends on {node}")
+        yield optional(unknown.about(f"whether an API server depends on {node}"))
 
     for dependent in dependents.known:
         hosts = hosts_of(dependent.endpoints)
@@ -253,9 +253,9 @@ def check_endpoints_stay(facts: Facts) -> Answers:
         }
         if dependent.is_ready and moved and len(moved) == len(hosts):
             urls = sanitize(",".join(dependent.endpoints))
-            yield Veto(
+            yield Refusal(
                 f"{dependent.label} would lose its connection to etcd, because it only uses {urls}",
-                f"first add {with_hosts(urls, moved)} to its --etcd-servers",
+                hint=f"first add {with_hosts(urls, moved)} to its --etcd-servers",
             )
 
 
@@ -412,9 +412,9 @@ def _without_quorum(
 
 def check_no_quorum(facts: Facts) -> Answers:
     if facts.state.members_known and quorum_status(facts.state).has_quorum:
-        yield refuse("the cluster has a quorum again: make a new plan", final=True)
+        yield Refusal("the cluster has a quorum again: make a new plan", Lift.NEW_PLAN)
     else:
-        yield allow()
+        yield Pass()
 
 
 @executor(CheckNewestData)

@@ -27,7 +27,7 @@ from etcdtui.ops.arguments.cluster import ClusterHealthy
 from etcdtui.ops.arguments.nodes import NodesDown
 from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
-from etcdtui.ops.engine.answers import Answer, allow, refuse
+from etcdtui.ops.engine.answers import Answer, Lift, Pass, Refusal
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.preconditions import Answers, Facts
@@ -84,7 +84,7 @@ def _removal_step(step: BootstrapStep, no_other_cluster: NoOtherCluster, gate: C
 
 def check_name_typed(facts: Facts) -> Answers:
     name = sanitize(facts.state.name)
-    yield refuse(f"cannot be undone: type the cluster name, {name}, to confirm", overridable=True)
+    yield Refusal(f"cannot be undone: type the cluster name, {name}, to confirm", Lift.WAIVER)
 
 
 def check_serves_nobody(facts: Facts) -> Answers:
@@ -97,12 +97,12 @@ def check_serves_nobody(facts: Facts) -> Answers:
 
     if state.members_known and status.has_quorum:
         remedy = f"resume the bootstrap, or type {name} to remove it"
-        yield refuse(f"{name} is already serving ({status.sentence()}): {remedy}", overridable=True)
+        yield Refusal(f"{name} is already serving ({status.sentence()}): {remedy}", Lift.WAIVER)
     elif unseen or (status.voters and answering + status.unknown >= status.quorum):
         report = f"cannot determine whether {name} is already serving ({status.sentence()})"
-        yield refuse(f"{report}: try again, or type {name} to remove it", overridable=True)
+        yield Refusal(f"{report}: try again, or type {name} to remove it", Lift.WAIVER)
     else:
-        yield allow("no cluster is serving there yet")
+        yield Pass("no cluster is serving there yet")
 
 
 def _run_step(args: ProviderStep, context: Context) -> StepResult:
@@ -119,18 +119,18 @@ def check_no_other_cluster(facts: Facts) -> Answers:
 
 def _no_other_cluster(args: NoOtherCluster, state: ClusterState) -> Answer:
     if not state.members_known:
-        return allow("no cluster is running there")
+        return Pass("no cluster is running there")
     known = [*args.peers, *(args.grown or ())]
     unknown = [m for m in state.members if not any(_matches_any(url, known) for url in m.peer_urls)]
     if not unknown:
-        return allow("the running cluster belongs to this plan")
+        return Pass("the running cluster belongs to this plan")
     if args.grown is not UNSET and len(unknown) < len(state.members):
-        return refuse("; ".join(_unmanaged(member, state) for member in unknown))
+        return Refusal("; ".join(_unmanaged(member, state) for member in unknown))
     names = ", ".join(sanitize(m.name) or f"{m.id:x}" for m in unknown)
     text = f"another cluster is already running there, with unknown members {names}"
     if len(unknown) < len(state.members):
         text += "; if they were added later, add them to `members` in the profile"
-    return refuse(text)
+    return Refusal(text)
 
 
 def _unmanaged(member: Member, state: ClusterState) -> str:

@@ -19,7 +19,7 @@ from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.arguments.keys import ChangeKey, DeleteKey, PutKey, WritesAccepted
 from etcdtui.ops.engine.action import Request, make_plan
-from etcdtui.ops.engine.answers import allow, refuse
+from etcdtui.ops.engine.answers import Pass, Refusal
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor, get_secret, put_secret
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.preconditions import Answers, Facts
@@ -148,11 +148,11 @@ def check_writes_accepted(facts: Facts) -> Answers:
     is_full = any(alarm.kind == "NOSPACE" for alarm in facts.state.alarms or ())
 
     if not figures.has_quorum:
-        yield refuse(f"keys cannot be changed without a quorum: {figures.sentence()}")
+        yield Refusal(f"keys cannot be changed without a quorum: {figures.sentence()}")
     elif is_full and facts.arguments(WritesAccepted).grows:
-        yield refuse("the alarm NOSPACE is raised: etcd rejects new values")
+        yield Refusal("the alarm NOSPACE is raised: etcd rejects new values")
     else:
-        yield allow(figures.sentence())
+        yield Pass(figures.sentence())
 
 
 @executor(PutKey)

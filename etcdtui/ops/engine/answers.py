@@ -1,10 +1,12 @@
 """A check by its name and arguments, and the answer of a precondition."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass, field, replace
-from typing import NamedTuple
+from dataclasses import KW_ONLY, asdict, dataclass, field
+from enum import Enum, auto
+from typing import Any, ClassVar, Literal
 
 from etcdtui.errors import GuardRefused
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.arguments.base import CHECKS, Args, CheckArgs, Trait
 from etcdtui.suggestions import Command
 
@@ -35,56 +37,103 @@ class Check:
 AnyCheck = Check | CheckArgs
 
 
-@dataclass(frozen=True, slots=True)
-class Answer:
-    """The answer of a precondition. Its fields appear under `verdicts` in the JSON output."""
+_UNNAMED = Check("")
 
-    ok: bool
+
+class Lift(Enum):
+    """What lets a plan pass a refusal."""
+
+    CONFIRMATION = auto()
+    """For an outage: the cluster's name at the prompt if the action intends it, or else a waiver."""
+    WAIVER = auto()
+    """``--waive`` with the name of the check, or ``--override``."""
+    DATA_LOSS = auto()
+    """Only ``--accept-data-loss``."""
+    REPAIR = auto()
+    """No consent. The same plan passes once the cause is gone."""
+    NEW_PLAN = auto()
+    """Nothing. The same plan would be refused again, so it is not offered for resuming."""
+
+
+@dataclass(frozen=True, slots=True)
+class Refusal:
+    """A check has found a harm, or cannot rule it out."""
+
+    ok: ClassVar[Literal[False]] = False
+
     reason: str
-    """One sentence: the reason for a refusal, or the condition that was confirmed."""
-    overridable: bool = False
-    """Whether the operator may waive the refusal."""
-    loses_data: bool = False
-    """Whether the refusal protects the only copy of data. It yields only to ``--accept-data-loss``."""
-    final: bool = False
-    """Whether the same plan would be refused again, so that it is not offered for resuming."""
-    warning: bool = False
-    """Whether the precondition passes with a warning."""
-    check: Check = field(default_factory=lambda: Check(""))
-    """The precondition that has answered. The engine fills it in."""
-    is_outage: bool = False
-    """Whether it refuses only because the cluster would stop serving, and not because of a doubt."""
+    """One sentence with the harm, and then the safe way. Whoever shows it adds the consent."""
+    lift: Lift = Lift.REPAIR
+    _: KW_ONLY
+    hint: str = ""
+    """What to do, if the refusal is shown as an error."""
+    command: Command | None = None
+    """Belongs to the `hint`."""
+    check: Check = _UNNAMED
+    """Its name is the one to waive. By default, the engine fills in the precondition that has answered."""
     subjects: tuple[str, ...] = ()
     """The nodes or members at risk. A consent that was given in a review covers no others."""
 
-    def yields(self, *, override: bool, accept_data_loss: bool) -> bool:
-        """Return whether the plan may run with these decisions of the operator."""
-        return self.ok or (self.overridable and override) or (self.loses_data and accept_data_loss)
+    @property
+    def overridable(self) -> bool:
+        return self.lift in (Lift.CONFIRMATION, Lift.WAIVER)
 
+    @property
+    def loses_data(self) -> bool:
+        return self.lift is Lift.DATA_LOSS
 
-class Veto(NamedTuple):
-    """A refusal that nothing waives, and that takes the place of the review. The fields are an error's."""
-
-    message: str
-    hint: str = ""
-    command: Command | None = None
+    @property
+    def yields_to_consent(self) -> bool:
+        return self.overridable or self.loses_data
 
     def as_error(self, kind: type[GuardRefused] = GuardRefused) -> GuardRefused:
-        return kind(self.message, self.hint, command=self.command)
+        return kind(self.reason, self.hint, command=self.command)
 
 
-def allow(reason: str = "") -> Answer:
-    """Return a pass. The review lists it only if it has a reason."""
-    return Answer(ok=True, reason=reason)
+@dataclass(frozen=True, slots=True)
+class Pass:
+    """A check has found no harm."""
+
+    ok: ClassVar[Literal[True]] = True
+    overridable: ClassVar[bool] = False
+    loses_data: ClassVar[bool] = False
+
+    reason: str = ""
+    """The condition that was confirmed. The review lists a pass only if it has one."""
+    _: KW_ONLY
+    warning: bool = False
+    """Whether the reason names an inconvenience."""
+    check: Check = _UNNAMED
 
 
-def refuse(
-    reason: str,
-    *,
-    overridable: bool = False,
-    loses_data: bool = False,
-    final: bool = False,
-    subjects: Iterable[str] = (),
-) -> Answer:
-    answer = Answer(ok=False, reason=reason, overridable=overridable, loses_data=loses_data, final=final)
-    return replace(answer, subjects=tuple(subjects))
+Answer = Pass | Refusal
+
+
+def refusal_of(risk: Risk, reason: str, *, subjects: Iterable[str] = ()) -> Refusal:
+    """Return a refusal that is waived under the name of its risk, whichever precondition finds it."""
+    lift = Lift.DATA_LOSS if risk is Risk.DATA_LOSS else Lift.WAIVER
+    return Refusal(reason, lift, check=Check(risk.value), subjects=tuple(subjects))
+
+
+def refusals_in(answers: Iterable[Answer]) -> list[Refusal]:
+    return [answer for answer in answers if isinstance(answer, Refusal)]
+
+
+def warns(answer: Answer) -> bool:
+    return isinstance(answer, Pass) and answer.warning
+
+
+def answer_json(answer: Answer) -> dict[str, Any]:
+    """Return an entry of `verdicts` in the JSON output."""
+    refusal = answer if isinstance(answer, Refusal) else Refusal("")
+    return {
+        "ok": answer.ok,
+        "reason": answer.reason,
+        "overridable": refusal.overridable,
+        "loses_data": refusal.loses_data,
+        "final": refusal.lift is Lift.NEW_PLAN,
+        "warning": warns(answer),
+        "check": asdict(answer.check),
+        "is_outage": refusal.lift is Lift.CONFIRMATION,
+        "subjects": refusal.subjects,
+    }

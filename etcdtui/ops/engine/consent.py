@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 
-from etcdtui.ops.engine.answers import Answer
+from etcdtui.ops.engine.answers import Answer, Pass, Refusal, refusals_in
 
 CHANGE_LOCK = "change-lock"
 """The name of the check for other consoles. The runner takes the lock, so it is no precondition."""
@@ -19,7 +19,7 @@ class Consent:
     """Whether to pass the checks that protect the only copy of data."""
     waived: frozenset[str] = frozenset()
     """The names of single checks to waive."""
-    shown: tuple[Answer, ...] = ()
+    shown: tuple[Refusal, ...] = ()
     """The refusals that were accepted in a review. They limit the waivers and the loss that they imply."""
     confirms_outage: bool = False
     """Whether the operator has confirmed an intended outage, and has accepted no other risk."""
@@ -31,7 +31,7 @@ class Consent:
 
     def with_shown(self, verdicts: Iterable[Answer]) -> Consent:
         """Add the refusals that a review has shown, and that this consent does not pass yet."""
-        refusals = tuple(verdict for verdict in verdicts if not self.allows(verdict))
+        refusals = tuple(self.refusals_left(verdicts))
         return replace(
             self,
             accept_data_loss=self.accept_data_loss or any(refusal.loses_data for refusal in refusals),
@@ -52,20 +52,29 @@ class Consent:
 
     def allows(self, verdict: Answer) -> bool:
         """Return whether a plan may run with this result of a check."""
-        return verdict.yields(override=self.covers(verdict), accept_data_loss=self._accepts_loss(verdict))
+        if isinstance(verdict, Pass):
+            return True
+        return (
+            self._accepts_loss(verdict)
+            if verdict.loses_data
+            else verdict.overridable and self.covers(verdict)
+        )
 
-    def covers(self, verdict: Answer) -> bool:
+    def refusals_left(self, verdicts: Iterable[Answer]) -> list[Refusal]:
+        return [refusal for refusal in refusals_in(verdicts) if not self.allows(refusal)]
+
+    def covers(self, verdict: Refusal) -> bool:
         """Return whether the operator has waived the check of a refusal, for the nodes that it is about."""
         name = verdict.check.name
         shown = [answer for answer in self.shown if answer.overridable and answer.check.name == name]
         return self.waives(name) and (not shown or _is_among(verdict, shown))
 
-    def _accepts_loss(self, verdict: Answer) -> bool:
+    def _accepts_loss(self, verdict: Refusal) -> bool:
         shown = [answer for answer in self.shown if answer.loses_data]
         return self.accept_data_loss and (not shown or _is_among(verdict, shown))
 
 
-def _is_among(verdict: Answer, shown: Iterable[Answer]) -> bool:
+def _is_among(verdict: Refusal, shown: Iterable[Refusal]) -> bool:
     """A refusal without subjects, such as a failed read, may be about any node. So no finding covers it."""
     same_check = [answer for answer in shown if answer.check.name == verdict.check.name]
     if not verdict.subjects:
@@ -78,5 +87,5 @@ NO_CONSENT = Consent()
 
 def waivable(verdicts: Iterable[Answer]) -> tuple[str, ...]:
     """Return the names of the checks that have refused and can be waived, each once."""
-    names = (verdict.check.name for verdict in verdicts if not verdict.ok and verdict.overridable)
+    names = (verdict.check.name for verdict in refusals_in(verdicts) if verdict.overridable)
     return tuple(dict.fromkeys(names))

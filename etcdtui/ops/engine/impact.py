@@ -42,7 +42,9 @@ _TRANSIENT = (
 
 def impact(plan: Plan, verdicts: Sequence[Answer], state: ClusterState | None) -> dict[Topic, list[Note]]:
     """Return notes for each topic of `LABELS`, unless the plan only reads. Their texts are untrusted."""
-    stated = {topic: [note for note in plan.notes if note.topic is topic] for topic in LABELS}
+    stated = {
+        topic: [note for note in plan.notes if note.topic is topic and not note.risk] for topic in LABELS
+    }
     if only_reads(plan.steps):
         return {topic: notes for topic, notes in stated.items() if notes}
     if any(map(_protects_data, verdicts)):

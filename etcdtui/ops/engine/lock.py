@@ -30,7 +30,7 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.base import Trait
-from etcdtui.ops.engine.answers import Answer, allow, refuse
+from etcdtui.ops.engine.answers import Answer, Lift, Pass, Refusal
 from etcdtui.ops.engine.consent import CHANGE_LOCK
 from etcdtui.ops.engine.executors import Context, Lock, required_lock
 from etcdtui.ops.engine.plan import Check, Plan, Step
@@ -266,25 +266,25 @@ def _judge_lock(lock: ChangeLock, context: Context) -> Answer:
         return _unprotected("the change lock is disabled")
     if problem := _unwritable(context.state()):
         if taken := node_lock_refusal(context.provider):
-            return refuse(str(taken), overridable=taken.overridable)
+            return Refusal(str(taken), Lift.WAIVER if taken.overridable else Lift.REPAIR)
         if context.provider.locking is not None:
-            return allow("no other console is changing the nodes")
+            return Pass("no other console is changing the nodes")
         return _unprotected(problem)
     try:
         kv, holder = _retry_during_election(context, lambda: find(context, lock.key))
     except LockUnknown as error:
-        return refuse(error.message, overridable=True)
+        return Refusal(error.message, Lift.WAIVER)
     except EtcdError as error:
         return _unprotected(_cannot_write(lock, error))
     if kv is None or holder is None:
-        return allow("no other console is changing this cluster")
+        return Pass("no other console is changing this cluster")
     if holder.is_stale:
-        return allow(f"taking over a stale lock: {holder.sentence()}")
-    return refuse(holder.sentence(remaining(context, kv)))
+        return Pass(f"taking over a stale lock: {holder.sentence()}")
+    return Refusal(holder.sentence(remaining(context, kv)))
 
 
 def _unprotected(reason: str) -> Answer:
-    return Answer(ok=True, reason=f"{UNPROTECTED}: {reason}", warning=True)
+    return Pass(f"{UNPROTECTED}: {reason}", warning=True)
 
 
 def _unwritable(state: ClusterState) -> str:

@@ -9,15 +9,15 @@ from collections.abc import Sequence
 from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.purposes import Purpose
-from etcdtui.ops.engine.answers import Answer
+from etcdtui.ops.engine.answers import Answer, Lift, Refusal, refusals_in
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.engine.safety.closing import gives_up_quorum
 
 
-def intended_outages(plan: Plan, verdicts: Sequence[Answer], state: ClusterState | None) -> list[Answer]:
+def intended_outages(plan: Plan, verdicts: Sequence[Answer], state: ClusterState | None) -> list[Refusal]:
     """Return the refusals for an outage that the action cannot avoid, and that the plan itself ends."""
     if plan.pursues(Purpose.FROM_SNAPSHOT) or restarts_only_voter(plan, state):
-        return [verdict for verdict in verdicts if verdict.is_outage]
+        return [verdict for verdict in refusals_in(verdicts) if verdict.lift is Lift.CONFIRMATION]
     return []
 
 

@@ -43,9 +43,9 @@ from etcdtui.ops.arguments.base import CHECKS, VERBS, Arguments, CheckArgs, Step
 from etcdtui.ops.arguments.base import Args as Args
 from etcdtui.ops.arguments.cluster import Wait
 from etcdtui.ops.arguments.purposes import Purpose, purpose_of
-from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.answers import AnyCheck as AnyCheck
 from etcdtui.ops.engine.answers import Check as Check
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.data_seen import DataSeen
 from etcdtui.ops.engine.plan_migration import notes_of, saved_plan
 from etcdtui.paths import read_private
@@ -251,7 +251,7 @@ class Plan:
     """`ClusterState.location`, which distinguishes clusters with the same ID."""
     data_seen: DataSeen | None = None
     """The old data that a rebuild gives up."""
-    refusals: tuple[Answer, ...] = ()
+    refusals: tuple[Refusal, ...] = ()
     """The refusals from reading the nodes for the review. The runner asks those preconditions again."""
     changed_since: tuple[str, ...] = ()
     """If a stale plan was planned again: how the cluster differed from the state that it had left."""
@@ -340,28 +340,35 @@ class Plan:
     def to_json(self) -> dict[str, Any]:
         values = asdict(self)
         del values["is_ad_hoc"]
-        return {**values, "refusals": [_stored_refusal(refusal) for refusal in self.refusals]}
+        return {**values, "refusals": msgspec.to_builtins(list(map(_StoredRefusal.of, self.refusals)))}
 
     @classmethod
     def from_json(cls, data: Mapping[str, Any]) -> Plan:
         """Return a plan from untrusted JSON in the current format. Raises ValueError."""
         stored = msgspec.convert(data, dict[str, Any])
-        refusals = msgspec.convert(stored.get("refusals", ()), list[dict[str, Any]])
-        answers = [{**refusal, "ok": False, "check": {"name": refusal.get("check")}} for refusal in refusals]
+        refusals = msgspec.convert(stored.get("refusals", ()), list[_StoredRefusal])
 
-        plan = msgspec.convert({**stored, "refusals": answers}, cls)
+        plan = msgspec.convert({**stored, "refusals": ()}, cls)
         msgspec.convert({"options": plan.options}, dict[str, dict[str, str | int | float | bool]])
-        return plan
+        return replace(plan, refusals=tuple(refusal.loaded() for refusal in refusals))
 
 
-def _stored_refusal(refusal: Answer) -> dict[str, Any]:
-    return {
-        "check": refusal.check.name,
-        "reason": refusal.reason,
-        "overridable": refusal.overridable,
-        "loses_data": refusal.loses_data,
-        "final": refusal.final,
-    }
+class _StoredRefusal(msgspec.Struct):
+    check: str
+    reason: str
+    overridable: bool = False
+    loses_data: bool = False
+    final: bool = False
+
+    @classmethod
+    def of(cls, refusal: Refusal) -> _StoredRefusal:
+        is_final = refusal.lift is Lift.NEW_PLAN
+        return cls(refusal.check.name, refusal.reason, refusal.overridable, refusal.loses_data, is_final)
+
+    def loaded(self) -> Refusal:
+        lifts = {Lift.DATA_LOSS: self.loses_data, Lift.WAIVER: self.overridable, Lift.NEW_PLAN: self.final}
+        lift = next((lift for lift, applies in lifts.items() if applies), Lift.REPAIR)
+        return Refusal(self.reason, lift, check=Check(self.check))
 
 
 def _lines(note: Note) -> tuple[str, ...]:

@@ -16,7 +16,15 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.base import CheckArgs, StepArgs
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.answers import Answer, Check, Veto, refuse
+from etcdtui.ops.engine.answers import (
+    Answer,
+    Check,
+    Lift,
+    Refusal,
+    refusal_of,
+    refusals_in,
+    warns,
+)
 from etcdtui.ops.engine.cancelling import down_after
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.resume import InterruptedPlan
@@ -25,8 +33,18 @@ from etcdtui.providers.base import Provider
 REUSE_PERIOD = 10.0
 """Seconds for which the answers of a slow precondition count as fresh."""
 
-Answers = Iterator[Answer | Veto | Unknown | Note]
-"""Refusals, facts that could not be read, and notes for the review. No answer is a pass."""
+Answers = Iterator[Answer | Note]
+"""Refusals, and notes for the review. No answer is a pass. An `Unknown` needs `required` or `optional`."""
+
+
+def required(fact: Unknown, lift: Lift = Lift.WAIVER) -> Refusal:
+    """Answer for a fact that could not be read, and without which a harm cannot be ruled out."""
+    return Refusal(sanitize(f"not checked: {fact.reason}", 500), lift)
+
+
+def optional(fact: Unknown) -> Refusal | Note:
+    """Answer for a fact that only prevents an inconvenience. A read that should have worked refuses."""
+    return required(fact) if fact.has_failed else warning(required(fact).reason)
 
 
 class Moment(Enum):
@@ -106,12 +124,13 @@ class Precondition:
     needed_by: tuple[type[StepArgs | CheckArgs], ...]
     """The types of steps that need it, or of the arguments that a step lists for it. Empty for all steps."""
     check: Callable[[Facts], Answers]
-    """Raises an error only for an invalid input or a failed read. A live one yields no `Veto`."""
+    """Raises an error only for an invalid input or a failed read. Unless it is live, a refusal that needs
+    a repair is raised as an error, in place of the review."""
     repeat: Repeat = Repeat.BEFORE_STOP
     is_slow: Callable[[Provider], bool] = lambda _provider: False
     """Whether it takes seconds, so that it is not repeated within `REUSE_PERIOD`."""
     leads: bool = False
-    """Whether its warnings come first, so that they are printed even with ``--yes``."""
+    """Whether its warnings come first."""
     is_live: bool = False
     """Whether it reads only the polled state. An open review then keeps its answer current."""
 
@@ -158,8 +177,8 @@ class Evaluation(NamedTuple):
     notes: tuple[Note, ...] = ()
 
     @property
-    def refusals(self) -> tuple[Answer, ...]:
-        return tuple(answer for answer in self.answers if not answer.ok)
+    def refusals(self) -> tuple[Refusal, ...]:
+        return tuple(refusals_in(self.answers))
 
 
 def _when_due(precondition: Precondition, facts: Facts) -> list[Facts]:
@@ -184,31 +203,33 @@ def _due_steps(repeat: Repeat, plan: Plan, index: int) -> tuple[Step, ...]:
     return plan.steps[index:end]
 
 
-def _refusal_if_failed(answer: Answer | Veto | Unknown | Note) -> Answer | Veto | Unknown | Note:
-    """A read that has failed may hide a refusal. One that can never work only gives a warning."""
-    if isinstance(answer, Unknown) and answer.has_failed:
-        return refuse(sanitize(f"not checked: {answer.reason}", 500), overridable=True)
-    return answer
-
-
 def _ask(precondition: Precondition, occasions: Iterable[Facts]) -> Evaluation:
     answers = []
     notes = []
     for facts in occasions:
-        for answer in map(_refusal_if_failed, precondition.check(facts)):
-            if isinstance(answer, Veto):
-                raise answer.as_error()
-            if isinstance(answer, Unknown):
-                notes.append(warning(sanitize(f"not checked: {answer.reason}", 500)))
-            elif isinstance(answer, Note):
+        for answer in map(_refuse_harm, precondition.check(facts)):
+            if isinstance(answer, Note):
                 if facts.moment is Moment.REVIEW:
                     notes.append(answer)
+            elif isinstance(answer, Refusal) and answer.lift is Lift.REPAIR and not precondition.is_live:
+                raise answer.as_error()
             else:
-                check = facts.listed or (answer.check if answer.check.name else Check(precondition.name))
+                check = answer.check if answer.check.name else (facts.listed or Check(precondition.name))
                 named = replace(answer, reason=sanitize(answer.reason), check=check)
                 if named not in answers:
                     answers.append(named)
     return Evaluation(tuple(answers), tuple(notes))
+
+
+def _refuse_harm(answer: Answer | Note) -> Answer | Note:
+    if isinstance(answer, Note) and answer.risk is not None:
+        return refusal_of(answer.risk, answer.sentence())
+    return answer
+
+
+def check_harms(facts: Facts) -> Answers:
+    """Refuse each harm that a planner has noted."""
+    return (note for note in facts.plan.notes if note.risk is not None)
 
 
 def _ask_live(table: Table, facts: Facts) -> list[Answer]:
@@ -223,7 +244,7 @@ def _ask_live(table: Table, facts: Facts) -> list[Answer]:
     for check in _listed_in(remaining[:1]):
         if check.name not in known and not any(precondition.takes(check) for precondition in table):
             text = f"unknown safety check {sanitize(check.name)!r}: the plan is from another etcdtui version"
-            answers.append(replace(refuse(text), check=check))
+            answers.append(Refusal(text, check=check))
 
     order = _listed_in(remaining)
     return sorted(answers, key=lambda answer: order.index(answer.check) if answer.check in order else -1)
@@ -232,9 +253,9 @@ def _ask_live(table: Table, facts: Facts) -> list[Answer]:
 def review(table: Table, facts: Facts) -> Plan:
     """Ask the preconditions that read the nodes, and return the plan with their refusals and notes.
 
-    Raises GuardRefused for a `Veto`, UsageError or ProviderError.
+    Raises GuardRefused, UsageError or ProviderError.
     """
-    refusals: list[Answer] = []
+    refusals: list[Refusal] = []
     notes = list(facts.plan.notes)
     for precondition in table:
         if not precondition.is_live and (due := _when_due(precondition, facts)):
@@ -250,7 +271,7 @@ def current_answers(table: Table, facts: Facts, *further: Answer) -> tuple[Answe
     """Return the answers to show with a reviewed plan, refusals first. Reads nothing."""
     answers = (*_ask_live(table, facts), *facts.plan.refusals, *further)
     shown = (answer for answer in answers if answer.reason)
-    return tuple(sorted(shown, key=lambda answer: (answer.ok, not answer.warning)))
+    return tuple(sorted(shown, key=lambda answer: (answer.ok, not warns(answer))))
 
 
 class RunningChecks:
@@ -271,7 +292,7 @@ class RunningChecks:
     def ask_nodes(self, plan: Plan, index: int, state: ClusterState) -> Evaluation:
         """Ask the preconditions that read the nodes and are due before a step."""
         facts = self._facts_before(plan, index, state)
-        refusals: list[Answer] = []
+        refusals: list[Refusal] = []
         notes: list[Note] = []
         for precondition in self._table:
             due = [] if precondition.is_live else _when_due(precondition, facts)
@@ -305,4 +326,4 @@ class RunningChecks:
             return _ask(precondition, occasions)
         except EtcdtuiError as error:
             # The same error would have refused a new plan.
-            return Evaluation((replace(refuse(sanitize(str(error))), check=Check(precondition.name)),))
+            return Evaluation((Refusal(sanitize(str(error)), check=Check(precondition.name)),))

@@ -1,16 +1,15 @@
 """The summary at the top of a plan's review, shared by the console and the command line."""
 
 from collections.abc import Sequence
-from itertools import takewhile
 from typing import Literal, NamedTuple
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.notes import Note, NoteKind, Topic
+from etcdtui.model.notes import Note, NoteKind, Topic, warning
 from etcdtui.model.text import plural, sanitize
 from etcdtui.model.views.member_names import MemberNames
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.purposes import Purpose
-from etcdtui.ops.engine.answers import Answer
+from etcdtui.ops.engine.answers import Answer, Refusal, refusals_in, warns
 from etcdtui.ops.engine.consent import NO_CONSENT, Consent
 from etcdtui.ops.engine.impact import LABELS, impact
 from etcdtui.ops.engine.outage import intended_outages
@@ -69,21 +68,21 @@ def summary(
         return Remark(kind, note.sentence(target), tuple(map(sanitize, note.lines)), label, is_detail)
 
     def notes_of(kind: NoteKind) -> list[Note]:
-        return [note for note in dict.fromkeys(plan.notes) if note.kind is kind and note.topic not in LABELS]
+        return [note for note in _statements(plan) if note.kind is kind and note.topic not in LABELS]
 
     outages = intended_outages(plan, verdicts, state) if can_confirm else []
-    failed = [verdict for verdict in verdicts if not verdict.ok]
+    failed = refusals_in(verdicts)
     remarks = [_failure(verdict, consent, is_intended=verdict in outages) for verdict in failed]
 
     # A controller that reverts the plan's changes puts all three answers in doubt.
-    remarks += [remark(note) for note in leading_warnings(plan) if note.topic is Topic.OWNER]
+    remarks += [remark(note) for note in notes_of(NoteKind.WARNING) if note.topic is Topic.OWNER]
     for topic, (first, *further) in impact(plan, verdicts, state).items():
         answer = remark(first, f"{LABELS[topic]}:".ljust(_LABEL_WIDTH))
         is_at_stake = topic is Topic.OUTAGE or (topic is Topic.LOSS and plan.has(Trait.REPLACES_DATA))
         remarks.append(answer._replace(kind="warning") if outages and is_at_stake else answer)
         remarks += [remark(note, " " * _LABEL_WIDTH) for note in further]
     remarks += [remark(note, is_detail=note.topic is Topic.ROUTINE) for note in notes_of(NoteKind.WARNING)]
-    remarks += [Remark("warning", sanitize(v.reason)) for v in verdicts if v.ok and v.warning]
+    remarks += [Remark("warning", sanitize(v.reason)) for v in verdicts if warns(v)]
 
     room = _MAX_STATEMENTS - sum(note.topic in LABELS for note in plan.notes)
     for note in (*notes_of(NoteKind.EFFECT), *notes_of(NoteKind.TASK)):
@@ -99,7 +98,7 @@ def summary(
     return list(dict.fromkeys(remarks))
 
 
-def _failure(verdict: Answer, consent: Consent, *, is_intended: bool) -> Remark:
+def _failure(verdict: Refusal, consent: Consent, *, is_intended: bool) -> Remark:
     reason = sanitize(verdict.reason)
     check = sanitize(verdict.check.name) if verdict.overridable else ""
     if is_intended:
@@ -108,9 +107,15 @@ def _failure(verdict: Answer, consent: Consent, *, is_intended: bool) -> Remark:
     return Remark("accepted" if consent.allows(verdict) else "refused", reason, check=check)
 
 
-def leading_warnings(plan: Plan) -> list[Note]:
-    """Return the warnings that a plan puts before its main effect. They are shown even without a review."""
-    return list(takewhile(lambda note: note.kind is NoteKind.WARNING, plan.notes))
+def _statements(plan: Plan) -> list[Note]:
+    """Return each note once. A harm is shown as its refusal."""
+    return [note for note in dict.fromkeys(plan.notes) if note.risk is None]
+
+
+def warnings_of(plan: Plan, verdicts: Sequence[Answer] = ()) -> list[Note]:
+    """Return the warnings that are printed if there is no review."""
+    noted = [note for note in _statements(plan) if note.kind is NoteKind.WARNING]
+    return [*noted, *(warning(verdict.reason) for verdict in verdicts if warns(verdict))]
 
 
 def lists_steps(plan: Plan) -> bool:
@@ -120,7 +125,7 @@ def lists_steps(plan: Plan) -> bool:
 
 def passed_checks(verdicts: Sequence[Answer]) -> list[str]:
     """Return the sanitized reasons of the checks that passed without a warning."""
-    reasons = (sanitize(v.reason) for v in verdicts if v.ok and not v.warning and v.reason)
+    reasons = (sanitize(v.reason) for v in verdicts if v.ok and not warns(v) and v.reason)
     return list(dict.fromkeys(reasons))
 
 

@@ -31,7 +31,7 @@ from etcdtui.model.notes import Note, NoteKind, StepResult, Topic, archived, tas
 from etcdtui.model.text import natural_order, sanitize
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import RepeatClosingCheck, Wait, WaitForDependents
-from etcdtui.ops.engine.answers import Answer, refuse
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.cancelling import (
     FIRST,
     End,
@@ -325,7 +325,7 @@ class _Run:
             is_waived = self.consent.waives(CHANGE_LOCK)
             with held(lock, self.plan, self.context, self._note_lock, overridden=is_waived) as self.lock:
                 for reason in self.lock.waived:
-                    self._waive([replace(refuse(reason), check=Check(CHANGE_LOCK))])
+                    self._waive([replace(Refusal(reason), check=Check(CHANGE_LOCK))])
                 with self.read_ahead():
                     self._run_steps()
         except GuardRefused as error:
@@ -588,7 +588,7 @@ class _Run:
                 return
             self._report(StepPhase.GUARD, f"checking again: {refused[0].reason}")
 
-    def _refused_while_connected(self, step: Step) -> list[Answer]:
+    def _refused_while_connected(self, step: Step) -> list[Refusal]:
         """Like `_refused`, but asks again if it has asked without a connection."""
         for _ in range(MAX_LOSSES):
             try:
@@ -603,7 +603,7 @@ class _Run:
                 return refused
         return self._refused(step)
 
-    def _refused(self, step: Step) -> list[Answer]:
+    def _refused(self, step: Step) -> list[Refusal]:
         """Return the refusals on a fresh state. Raises if the plan cannot continue at all."""
         if not self._take_handed_poll():
             self._poll(step)
@@ -627,7 +627,7 @@ class _Run:
                 if isinstance(answer, Note):
                     self.notes.append(answer)
                 elif not answer.ok:
-                    self._refuse(step, answer.reason, final=answer.final)
+                    self._refuse(step, answer.reason, final=answer.lift is Lift.NEW_PLAN)
         except PlanStale as stale:
             self.log.write(Phase.REFUSED, self.index, result=stale.message)
             raise
@@ -654,7 +654,7 @@ class _Run:
         except EtcdtuiError as error:
             self._refuse(step, f"the cluster could not be read: {error}")
 
-    def _ask_nodes(self, step: Step) -> tuple[Answer, ...]:
+    def _ask_nodes(self, step: Step) -> tuple[Refusal, ...]:
         """Return the refusals of the preconditions that read the nodes. If that takes long, poll again."""
         began = time.monotonic()
         evaluation = self.preconditions.ask_nodes(self.plan, self.index, self.state)
@@ -663,46 +663,48 @@ class _Run:
             self._poll(step)
         return evaluation.refusals
 
-    def _ask_live(self, index: int) -> tuple[Answer, ...]:
+    def _ask_live(self, index: int) -> tuple[Refusal, ...]:
         """Return the refusals of the preconditions that read only the polled state."""
         evaluation = self.preconditions.ask_live(self.plan, index, self.state)
         for answer in evaluation.answers:
             _LOG.debug("%s guard %s: %s", self.plan.id, answer.check.name, "ok" if answer.ok else "refused")
         return evaluation.refusals
 
-    def _refuse_or_override(self, step: Step, refused: list[Answer]) -> None:
+    def _refuse_or_override(self, step: Step, refused: list[Refusal]) -> None:
         """Stop the plan, unless the operator's consent covers all of these refusals."""
         if self.consent.is_given and (change := self._change_since_consent(refused)):
             self._refuse(step, f"{change}, and your consent was for the earlier members: make a new plan")
 
-        left = [verdict for verdict in refused if not self.consent.allows(verdict)]
+        left = self.consent.refusals_left(refused)
         if not left:
             self._waive(refused)
             return
 
-        can_pass = all(v.overridable or v.loses_data for v in left)
+        can_pass = all(v.yields_to_consent for v in left)
         loses_data = can_pass and any(v.loses_data for v in left)
         if can_pass:
             self.waivable = waivable(left)
         reasons = "; ".join(verdict.reason for verdict in refused)
-        is_final = any(verdict.final for verdict in left)
+        is_final = any(verdict.lift is Lift.NEW_PLAN for verdict in left)
         self._refuse(
             step, reasons, overridable=can_pass and not loses_data, loses_data=loses_data, final=is_final
         )
 
-    def _change_since_consent(self, refused: Sequence[Answer]) -> str:
+    def _change_since_consent(self, refused: Sequence[Refusal]) -> str:
         """Describe a change of the members that voids the consent to these refusals, if there is one."""
         if self.index:
             # A plan that is under way stops only for an outage. Some pods replace their member in a restart.
-            is_outage = any(verdict.is_outage for verdict in refused)
+            is_outage = any(verdict.lift is Lift.CONFIRMATION for verdict in refused)
             if not is_outage or has_member_scripts(self.context.provider):
                 return ""
         return changed_membership(self.plan, self.state, self.index)
 
-    def _waive(self, refused: Sequence[Answer]) -> None:
+    def _waive(self, refused: Sequence[Refusal]) -> None:
         """Log refusals that the operator has consented to, and report each one once."""
         names = list(dict.fromkeys(verdict.check.name for verdict in refused))
-        is_confirmed = self.consent.confirms_outage and all(verdict.is_outage for verdict in refused)
+        is_confirmed = self.consent.confirms_outage and all(
+            verdict.lift is Lift.CONFIRMATION for verdict in refused
+        )
         if is_confirmed:
             decision = "the outage was confirmed"
         elif any(verdict.loses_data for verdict in refused):

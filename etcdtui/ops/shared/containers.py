@@ -11,7 +11,7 @@ from etcdtui.model.state.membership import initial_cluster_flag
 from etcdtui.model.state.quorum import is_healthy_voter
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.answers import refuse
+from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.providers.capabilities import data_of, on_hosts
 from etcdtui.providers.offline.data_dir import stored_ids
@@ -35,7 +35,7 @@ def check_same_member(facts: Facts) -> Answers:
         with suppress(ProviderError):
             stored = stored_ids(data_of(facts.provider).data_files(node.name))
         if all(stored) and stored != (status.cluster_id, status.member_id):
-            yield refuse(
+            yield Refusal(
                 f"{sanitize(row.endpoint)} answers as member {status.member_id:x} of cluster "
                 f"{status.cluster_id:x}, but the container {sanitize(node.container)} has the data of member "
                 f"{stored[1]:x} of cluster {stored[0]:x}; "

@@ -16,6 +16,7 @@ from etcdtui.ops.arguments.cluster import OnlyCopy
 from etcdtui.ops.arguments.expectations import WritesKept
 from etcdtui.ops.arguments.nodes import DataIsOlder, KeepsData
 from etcdtui.ops.engine.action import Kind, Request, Scope, prompts, values
+from etcdtui.ops.engine.answers import refusals_in
 from etcdtui.ops.engine.consent import waivable
 from etcdtui.ops.engine.preconditions import Facts, current_answers
 from etcdtui.ops.preconditions import all_preconditions
@@ -85,7 +86,7 @@ class RemedyPlanner:
         with without_trials():
             plan = plan_within_reach(action, replace(request, options=values(action, options)))
         answers = current_answers(all_preconditions(), Facts(plan, plan.steps, request))
-        refusals = [answer for answer in answers if not answer.ok]
+        refusals = refusals_in(answers)
         final = [verdict for verdict in refusals if not (remedy.override and verdict.overridable)]
         for verdict in final:
             if verdict.loses_data or verdict.check.is_a(*_DATA_CHECKS):

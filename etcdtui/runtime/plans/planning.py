@@ -24,7 +24,7 @@ from etcdtui.ops.engine import action as engine_action
 from etcdtui.ops.engine import lock as engine_lock
 from etcdtui.ops.engine import resume
 from etcdtui.ops.engine.action import Action, Request
-from etcdtui.ops.engine.answers import Answer, allow
+from etcdtui.ops.engine.answers import Answer, Pass, warns
 from etcdtui.ops.engine.drafts import report_draft
 from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.node_names import find_target, with_current_node_names
@@ -84,7 +84,7 @@ class Planning:
         self._store = store
         self._asked = ""
         """ID of the plan that the change lock was last checked for."""
-        self._lock_verdict = allow()
+        self._lock_verdict: Answer = Pass()
         self._early_checks: dict[str, Future[Answer]] = {}
         """The check of the change lock that began with the last review, by the ID of its plan."""
         self._reviewed_at: dict[str, float] = {}
@@ -242,7 +242,7 @@ class Planning:
             early is not None
             and not early.cancelled()
             and (answer := early.result()).ok
-            and not answer.warning
+            and not warns(answer)
         ):
             return answer
         return engine_lock.check_lock(lock, self._session)

@@ -16,7 +16,7 @@ from textual.widgets import Button, Input, Label, Static
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize, upper_first
 from etcdtui.ops.engine.action import Prompt
-from etcdtui.ops.engine.answers import Answer
+from etcdtui.ops.engine.answers import Answer, refusals_in, warns
 from etcdtui.ops.engine.cancelling import FIRST, End
 from etcdtui.ops.engine.consent import NO_CONSENT, Consent
 from etcdtui.ops.engine.impact import impact
@@ -206,12 +206,12 @@ class Review(PlanPanel[Approval]):
     @property
     def overridable(self) -> bool:
         """Return whether all failed checks can be overridden."""
-        return self.refused and all(v.overridable or v.loses_data for v in self._verdicts if not v.ok)
+        return self.refused and all(v.yields_to_consent for v in refusals_in(self._verdicts))
 
     @property
     def loses_data(self) -> bool:
         """Return whether a failed check protects the only copy of data."""
-        return any(v.loses_data for v in self._verdicts)
+        return any(v.loses_data for v in refusals_in(self._verdicts))
 
     @property
     def is_intended(self) -> bool:
@@ -282,7 +282,7 @@ class Review(PlanPanel[Approval]):
             if before or self.refused:
                 self.query_one("#cancel").focus()
         run.disabled = not self.allowed
-        if [(v.ok, v.warning) for v in old] != [(v.ok, v.warning) for v in verdicts]:
+        if [(v.ok, warns(v)) for v in old] != [(v.ok, warns(v)) for v in verdicts]:
             # The verdicts changed, so ignore keys that the operator pressed in response to the old text.
             self.guard()
 

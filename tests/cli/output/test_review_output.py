@@ -10,7 +10,7 @@ from etcdtui.cli.output import printing
 from etcdtui.cli.output.review_output import Detail, format_review
 from etcdtui.errors import UsageError
 from etcdtui.model.notes import effect
-from etcdtui.ops.engine.answers import Answer, Check
+from etcdtui.ops.engine.answers import Check, Lift, Refusal
 from etcdtui.ops.engine.consent import Consent
 from etcdtui.ops.engine.plan import Plan, Step
 from tests.ops.worlds import simple
@@ -50,7 +50,7 @@ def test_review_names_the_member_and_quotes_calls_and_diffs():
 @pytest.mark.parametrize("detail", [Detail.BRIEF, Detail.STEPS])
 def test_only_a_check_that_is_not_waived_looks_refused(detail):
     plan = Plan("p", "test", "test", "lab", None, (Step("node.stop", {}, "stop", "run"),))
-    verdicts = [Answer(ok=False, reason=name, overridable=True, check=Check(name)) for name in ("one", "two")]
+    verdicts = [Refusal(name, Lift.WAIVER, check=Check(name)) for name in ("one", "two")]
 
     review = format_review(plan, verdicts, simple(), (), detail, Consent(waived=frozenset({"one"})))
 

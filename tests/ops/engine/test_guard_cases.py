@@ -7,7 +7,7 @@ import pytest
 
 from etcdtui.model.cluster import ClusterState, Member, Node, Reading, RunState, State
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.answers import Answer
+from etcdtui.ops.engine.answers import Pass, Refusal
 from etcdtui.ops.engine.plan import Check, Plan, Step
 from etcdtui.ops.engine.preconditions import Precondition, current_answers
 from etcdtui.ops.engine.safety.identity import identity_answers
@@ -68,10 +68,10 @@ def test_refusal_of_a_later_step_is_reported_before_the_first() -> None:
 
 def test_review_lists_refusals_then_warnings_then_passes() -> None:
     verdicts = {
-        "fine": Answer(True, "fine", check=Check("fine")),
-        "warned": Answer(True, "warned", warning=True, check=Check("warned")),
-        "refused": Answer(False, "refused", check=Check("refused")),
-        "silent": Answer(True, "", check=Check("silent")),
+        "fine": Pass("fine", check=Check("fine")),
+        "warned": Pass("warned", warning=True, check=Check("warned")),
+        "refused": Refusal("refused", check=Check("refused")),
+        "silent": Pass("", check=Check("silent")),
     }
     table = [Precondition("test", (), lambda _: verdicts.values(), is_live=True)]
     answers = current_answers(table, facts_of(planned(), Request(NOBODY, None)))

@@ -10,7 +10,7 @@ from etcdtui.ops.arguments.maintenance import Defragment
 from etcdtui.ops.arguments.members import AddMember, DiscardData, PromoteMember, RemoveMember
 from etcdtui.ops.arguments.nodes import RestartNode, StartAll, StartNode, StopAll, StopNode
 from etcdtui.ops.arguments.recovery import UnarchiveData
-from etcdtui.ops.engine.answers import Answer
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.impact import impact
 from etcdtui.ops.engine.plan import Check, Plan, Step
 from etcdtui.ops.engine.review import summary
@@ -72,7 +72,7 @@ def test_loss_and_undo_follow_from_the_steps(steps, loss, undo):
 
 
 def test_plan_that_is_refused_for_data_never_promises_no_loss():
-    refusal = Answer(False, "n2 has the only copy", loses_data=True, check=Check("only-copy"))
+    refusal = Refusal("n2 has the only copy", Lift.DATA_LOSS, check=Check("only-copy"))
     first, second, *_ = summary(plan(*restarts(2)), [refusal], state=simple())
     assert (first.kind, second.kind, second.label) == ("refused", "warning", "Data loss: ")
 

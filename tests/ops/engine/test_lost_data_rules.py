@@ -8,7 +8,8 @@ from etcdtui.errors import Unreachable
 from etcdtui.model.cluster import DataLoss
 from etcdtui.ops.arguments.cluster import OnlyCopy, Settled
 from etcdtui.ops.arguments.recovery import NewClusterHealthy, QuorumLost
-from etcdtui.ops.engine.answers import Answer
+from etcdtui.ops.engine.answers import Pass, Refusal
+from etcdtui.ops.engine.consent import Consent
 from etcdtui.ops.engine.plan import Check, Mode, Outcome, Plan, Step
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.resume import can_undo, finish_plan, interrupted_plans
@@ -159,9 +160,9 @@ def test_rebuild_is_not_checked_for_the_loss_that_it_repairs(action, is_checked)
 
 
 def test_accepting_a_loss_of_data_overrides_no_other_guard():
-    refusal = Answer(False, "no", check=Check("any"))
-    assert not refusal.yields(override=True, accept_data_loss=True)
-    assert replace(refusal, ok=True).yields(override=False, accept_data_loss=False)
+    refusal = Refusal("no", check=Check("any"))
+    assert not Consent("lab", accept_data_loss=True).allows(refusal)
+    assert Consent().allows(Pass())
 
 
 @pytest.mark.parametrize(("loss", "overridable"), [(ON_N1, True), (NO_COPY, False)])

@@ -7,7 +7,7 @@ import pytest
 from etcdtui.ops.actions.nodes.start_stop import KILL_NODE, RESTART_NODE, STOP_ALL, STOP_NODE
 from etcdtui.ops.arguments.nodes import QuorumAfterLoss
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.answers import refuse
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.consent import Consent
 from etcdtui.ops.engine.outage import intended_outages
 from etcdtui.ops.engine.review import summary
@@ -50,7 +50,7 @@ def test_doubt_about_the_quorum_is_a_refusal_also_in_a_restore():
 def test_review_states_the_outage_beside_another_refusal():
     state = simple(3)
     plan, outage = planned(STOP_ALL, state)
-    verdicts = [outage, refuse("another cluster", overridable=True)]
+    verdicts = [outage, Refusal("another cluster", Lift.WAIVER)]
 
     remarks = summary(replace(plan, action="restore"), verdicts, (), state)
 

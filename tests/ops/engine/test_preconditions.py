@@ -7,12 +7,12 @@ from unittest import mock
 
 import pytest
 
-from etcdtui.errors import NodeError
+from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.base import VERBS, Trait
 from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.answers import Answer
+from etcdtui.ops.engine.answers import Lift, Pass, Refusal
 from etcdtui.ops.engine.guards import GUARDS, guard
 from etcdtui.ops.engine.plan import Check, Plan
 from etcdtui.ops.engine.preconditions import (
@@ -21,6 +21,8 @@ from etcdtui.ops.engine.preconditions import (
     Repeat,
     RunningChecks,
     current_answers,
+    optional,
+    required,
     review,
 )
 from etcdtui.ops.preconditions import DELETE_VOLUMES, TAKE_DATA_OUT_OF_SERVICE
@@ -57,16 +59,29 @@ def test_all_steps_are_checked_first_and_each_again_later(repeat, asked):
     assert calls == asked
 
 
-def test_unknown_is_a_warning_in_the_review():
-    plan = review([Precondition("test", (), lambda _: [Unknown("the disk of n1")])], facts())
+def test_optional_fact_that_can_never_be_read_is_a_warning():
+    plan = review([Precondition("test", (), lambda _: [optional(Unknown("the disk of n1"))])], facts())
     assert (plan.consequences, plan.refusals) == (("warning: not checked: the disk of n1",), ())
+
+
+@pytest.mark.parametrize(("answer", "has_failed"), [(required, False), (required, True), (optional, True)])
+def test_unread_fact_refuses(answer, has_failed):
+    unread = answer(Unknown("the disk of n1", has_failed=has_failed))
+    (refusal,) = review([Precondition("test", (), lambda _: [unread])], facts()).refusals
+    assert (refusal.reason, refusal.lift) == ("not checked: the disk of n1", Lift.WAIVER)
+
+
+def test_refusal_that_needs_a_repair_takes_the_place_of_the_review():
+    with pytest.raises(GuardRefused, match="no dd") as error:
+        review([Precondition("test", (), lambda _: [Refusal("no dd", hint="install it")])], facts())
+    assert error.value.hint == "install it"
 
 
 @pytest.mark.parametrize(
     ("age", "was_refused", "is_asked"), [(0, False, False), (REUSE_PERIOD, False, True), (0, True, True)]
 )
 def test_only_a_recent_pass_of_a_slow_check_is_reused(age, was_refused, is_asked):
-    table = [Precondition("test", (), lambda _: [Answer(False, "no")], is_slow=lambda _: True)]
+    table = [Precondition("test", (), lambda _: [Refusal("no", Lift.WAIVER)], is_slow=lambda _: True)]
     plan = review(table, facts()) if was_refused else PLAN
     running = RunningChecks(table, facts, time.monotonic() - age)
     assert bool(running.ask_nodes(plan, 0, UP).refusals) is is_asked
@@ -81,14 +96,18 @@ def test_error_during_the_plan_is_a_refusal():
 
 
 def test_live_precondition_is_asked_for_each_state_and_stores_no_answer():
-    table = [Precondition("test", (), lambda given: [Answer(given.state is UP, "a reason")], is_live=True)]
+    table = [
+        Precondition(
+            "test", (), lambda given: [(Pass if given.state is UP else Refusal)("a reason")], is_live=True
+        )
+    ]
     plan = review(table, facts(state=DOWN))
     assert plan.refusals == ()
     assert [current_answers(table, facts(plan, state))[0].ok for state in (DOWN, UP)] == [False, True]
 
 
 def test_refusal_is_stored_in_the_released_form():
-    plan = review([Precondition("test", (), lambda _: [Answer(False, "no", loses_data=True)])], facts())
+    plan = review([Precondition("test", (), lambda _: [Refusal("no", Lift.DATA_LOSS)])], facts())
     stored = json.loads(json.dumps(plan.to_json()))
     assert stored["refusals"] == [
         {"check": "test", "reason": "no", "overridable": False, "loses_data": True, "final": False}
@@ -100,9 +119,13 @@ def test_guard_decorator_adds_a_precondition_that_a_step_can_list():
     check = Check("is-named", {"name": "lab"})
     assert "unknown safety check" in evaluate(check, UP).reason
     with mock.patch.dict(GUARDS):
-        guard("is-named")(lambda args, state: Answer(state.name == args["name"], "the name", True))
+        guard("is-named")(
+            lambda args, state: (
+                Pass("the name") if state.name == args["name"] else Refusal("the name", Lift.WAIVER)
+            )
+        )
         assert evaluate(check, replace(UP, name="lab")).ok
-        assert evaluate(check, replace(UP, name="other")) == Answer(False, "the name", True, check=check)
+        assert evaluate(check, replace(UP, name="other")) == Refusal("the name", Lift.WAIVER, check=check)
 
 
 def test_each_step_that_drops_the_data_of_a_node_is_compared():

@@ -8,7 +8,7 @@ from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.cluster import RunState
 from etcdtui.model.notes import StepResult, effect, task
 from etcdtui.ops.engine import runner
-from etcdtui.ops.engine.answers import Answer
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.consent import Consent
 from etcdtui.ops.engine.guards import GUARDS
 from etcdtui.ops.engine.plan import Check, Outcome, Plan
@@ -23,13 +23,13 @@ from tests.ops.scripted import clock, cluster
 __all__ = ["clock", "cluster"]
 
 ANSWERS = {
-    "quorum": Answer(False, "quorum", overridable=True),
-    "outage": Answer(False, "outage", overridable=True, is_outage=True),
-    "space": Answer(False, "disk full", overridable=True),
-    "writes": Answer(False, "writes", loses_data=True),
-    "data": Answer(False, "data", loses_data=True),
-    "never": Answer(False, "never"),
-    "final": Answer(False, "final", final=True),
+    "quorum": Refusal("quorum", Lift.WAIVER),
+    "outage": Refusal("outage", Lift.CONFIRMATION),
+    "space": Refusal("disk full", Lift.WAIVER),
+    "writes": Refusal("writes", Lift.DATA_LOSS),
+    "data": Refusal("data", Lift.DATA_LOSS),
+    "never": Refusal("never"),
+    "final": Refusal("final", Lift.NEW_PLAN),
 }
 
 
@@ -105,10 +105,10 @@ def test_consent_to_a_review_covers_only_its_refusals(cluster, guarded, later, o
 
 
 def about(*subjects, **kind):
-    return Answer(False, "risk", check=Check("risk"), subjects=subjects, **kind)
+    return Refusal("risk", check=Check("risk"), subjects=subjects, **kind)
 
 
-@pytest.mark.parametrize("kind", [{"overridable": True}, {"loses_data": True}])
+@pytest.mark.parametrize("kind", [{"lift": Lift.WAIVER}, {"lift": Lift.DATA_LOSS}])
 @pytest.mark.parametrize(
     ("shown", "later", "is_allowed"),
     [
@@ -129,8 +129,8 @@ def test_consent_to_a_review_covers_only_the_nodes_that_it_showed(kind, shown, l
 
 def test_confirmation_at_a_prompt_does_not_limit_the_flags():
     flags = Consent(accept_data_loss=True, waived=frozenset({"risk"}))
-    consent = flags.with_shown([about("n1", overridable=True), replace(ANSWERS["quorum"], check=Check("q"))])
-    assert consent.allows(about("n2", overridable=True)) and consent.allows(about("n2", loses_data=True))
+    consent = flags.with_shown([about("n1", lift=Lift.WAIVER), replace(ANSWERS["quorum"], check=Check("q"))])
+    assert consent.allows(about("n2", lift=Lift.WAIVER)) and consent.allows(about("n2", lift=Lift.DATA_LOSS))
 
 
 @pytest.mark.parametrize("consent", [Consent("lab"), Consent(waived=frozenset({"quorum"}))])

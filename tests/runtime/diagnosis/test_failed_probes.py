@@ -141,7 +141,7 @@ def only_copy(hosts):
                 plan = session.prepare(action, row if action == "start-node" else None, options)
                 starts = {step.node for step in plan.steps if step.is_a(StartNode)}
                 verdicts = session.verdicts(plan)
-                if starts != {N3} and all(v.yields(override=True, accept_data_loss=False) for v in verdicts):
+                if starts != {N3} and all(v.ok or v.overridable for v in verdicts):
                     yield f"{action} would start an empty member"
         for finding in session.diagnosis.run().findings:
             if finding.remedy == "restore" or finding.code is Code.ALL_COPIES_LOST:

@@ -29,7 +29,7 @@ from etcdtui.ops.arguments.access import CanChangeUsers, CreateRoot, CreateUser,
 from etcdtui.ops.arguments.cluster import ClusterHealthy
 from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
-from etcdtui.ops.engine.answers import allow, refuse
+from etcdtui.ops.engine.answers import Pass, Refusal
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
 from etcdtui.ops.engine.plan import Check, Plan, Step, all_args, checks
 from etcdtui.ops.engine.preconditions import Answers, Facts
@@ -73,9 +73,9 @@ def check_can_change_users(facts: Facts) -> Answers:
     """Check that the cluster has a quorum. User changes go through Raft like any other write."""
     status = quorum_status(facts.state)
     if status.has_quorum:
-        yield allow(status.sentence())
+        yield Pass(status.sentence())
     else:
-        yield refuse(f"users cannot be changed without a quorum: {status.sentence()}")
+        yield Refusal(f"users cannot be changed without a quorum: {status.sentence()}")
 
 
 @executor(CreateRoot)

@@ -8,7 +8,7 @@ from etcdtui.ops.actions.certs.issuing import Rotation, bundle_file
 from etcdtui.ops.actions.certs.renew import ROTATE_CA
 from etcdtui.ops.arguments.certs import NewFiles, RecordRound
 from etcdtui.ops.arguments.settings import Reconfigure, Restart
-from etcdtui.ops.engine.answers import Veto
+from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.clients.lockout import api_clients
@@ -36,7 +36,7 @@ def _check_new_ca_is_trusted(facts: Facts) -> Answers:
             yield _unread(client.label, "cafile")
         elif new_cas.isdisjoint(load(client.trusted)):
             text = f"this would lock out {client.label}: its --etcd-cafile lacks the new CA"
-            yield Veto(text, f"copy {bundle_file(facts.provider)} there, and restart it")
+            yield Refusal(text, hint=f"copy {bundle_file(facts.provider)} there, and restart it")
 
 
 def _check_old_ca_is_unused(facts: Facts) -> Answers:
@@ -44,7 +44,7 @@ def _check_old_ca_is_unused(facts: Facts) -> Answers:
     for client in api_clients(facts.provider, facts.state):
         if trust_anchor(load(client.certificate)[:1], old_cas):
             text = f"this would lock out {client.label}: its --etcd-certfile is of the old CA"
-            yield Veto(text, "give it a certificate of the new CA")
+            yield Refusal(text, hint="give it a certificate of the new CA")
         elif client.user is None:
             yield _unread(client.label, "certfile")
 
@@ -61,4 +61,4 @@ def check_kubeadm_ca_is_trusted(facts: Facts) -> Answers:
 
     if Rotation.load(facts.provider).rounds == 1:
         problem = "kubeadm would sign with the new etcd CA, which clients may not trust yet"
-        yield Veto(problem, "first run round 2 of the rotation", ROTATE_CA)
+        yield Refusal(problem, hint="first run round 2 of the rotation", command=ROTATE_CA)

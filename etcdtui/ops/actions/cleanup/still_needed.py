@@ -1,7 +1,7 @@
 """The preconditions for removing leftovers."""
 
 from etcdtui.model.leftovers import STAGED
-from etcdtui.ops.engine.answers import refuse
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.cleanup.deletion import selected_leftovers
 from etcdtui.ops.shared.cleanup.survey import reason_to_keep
@@ -11,7 +11,7 @@ def check_not_needed(facts: Facts) -> Answers:
     """Refuse if an operation has begun, or the cluster has failed, since the leftovers were selected."""
     for leftover in selected_leftovers(facts):
         if reason := reason_to_keep(leftover, facts.state):
-            yield refuse(f"{leftover.path} is needed: {reason}")
+            yield Refusal(f"{leftover.path} is needed: {reason}")
             return
 
 
@@ -20,4 +20,4 @@ def check_staged_data(facts: Facts) -> Answers:
     staged = [leftover for leftover in selected_leftovers(facts) if leftover.kind is STAGED]
     if staged and facts.state.leader_id is None:
         text = f"the cluster has no leader, and {staged[0].path} may have data that no member has"
-        yield refuse(text, loses_data=True)
+        yield Refusal(text, Lift.DATA_LOSS)

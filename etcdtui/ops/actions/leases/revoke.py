@@ -28,7 +28,7 @@ from etcdtui.ops.actions.leases.attached import current_revision, later_writes, 
 from etcdtui.ops.arguments.keys import WritesAccepted
 from etcdtui.ops.arguments.leases import RevokeIsSafe, RevokeLease
 from etcdtui.ops.engine.action import Request, make_plan
-from etcdtui.ops.engine.answers import allow, refuse
+from etcdtui.ops.engine.answers import Lift, Pass, Refusal
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor, raise_if_cancelled, report_progress
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.preconditions import Answers, Facts
@@ -122,9 +122,9 @@ def _effects(lease: Lease) -> Iterator[Note | str]:
 
 def check_revoke_is_safe(facts: Facts) -> Answers:
     if risks := facts.arguments(RevokeIsSafe).risks:
-        yield refuse("; ".join(risks), overridable=True)
+        yield Refusal("; ".join(risks), Lift.WAIVER)
     else:
-        yield allow("no leader key of Patroni, and no API server of Kubernetes")
+        yield Pass("no leader key of Patroni, and no API server of Kubernetes")
 
 
 @executor(RevokeLease)

@@ -31,7 +31,7 @@ from etcdtui.ops.arguments.members import (
     QuorumIfCutOff,
     VotersAsPlanned,
 )
-from etcdtui.ops.engine.answers import Answer, allow, refuse
+from etcdtui.ops.engine.answers import Answer, Lift, Pass, Refusal
 from etcdtui.ops.engine.node_text import describe_node
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.verifications import CheckResult, verification
@@ -98,14 +98,14 @@ def check_etcd_allows(facts: Facts) -> Answers:
 def etcd_allows(args: EtcdAllows, state: ClusterState) -> Answer:
     """Check that etcd would allow a change, now or after a wait."""
     if not state.members_known:
-        return refuse(f"the member list is not known: {sanitize(state.members_error) or 'no answer'}")
+        return Refusal(f"the member list is not known: {sanitize(state.members_error) or 'no answer'}")
     prediction = predict(args, state)
     if not prediction.refused:
-        return allow(f"etcd will {args.change} {member_name_in(args, state)}")
+        return Pass(f"etcd will {args.change} {member_name_in(args, state)}")
     if prediction.wait > 0 or (args.change == "promote" and _is_catching_up(args, state)):
-        return allow(f"{prediction.explanation}: the plan will wait")
+        return Pass(f"{prediction.explanation}: the plan will wait")
     # A member that etcdtui cannot reach may still be connected to its peers.
-    return refuse(refusal(prediction), overridable=prediction.too_few_connected)
+    return Refusal(refusal(prediction), Lift.WAIVER if prediction.too_few_connected else Lift.REPAIR)
 
 
 def _is_catching_up(args: OfMember, state: ClusterState) -> bool:
@@ -161,9 +161,9 @@ def quorum_after_change(args: QuorumAfterChange, state: ClusterState) -> Answer:
     after = after_change(args, state)
     name = member_name_in(args, state)
     if not after.voters:
-        return refuse(f"{name} is the last voter and cannot be removed")
+        return Refusal(f"{name} is the last voter and cannot be removed")
     if after.has_quorum:
-        return allow(f"afterwards: {after.sentence()}")
+        return Pass(f"afterwards: {after.sentence()}")
     until = f": the cluster rejects writes until {name} has started" if args.change == "add" else ""
     descriptions = {
         "add": f"adding {name} as a voter",
@@ -172,7 +172,7 @@ def quorum_after_change(args: QuorumAfterChange, state: ClusterState) -> Answer:
     }
     text = f"{after.healthy} of {after.voters} voters healthy, quorum is {after.quorum}{until}"
     text += describe_stopping(state)
-    return refuse(f"{descriptions[args.change]} would leave {text}", overridable=True)
+    return Refusal(f"{descriptions[args.change]} would leave {text}", Lift.WAIVER)
 
 
 def check_voters_as_planned(facts: Facts) -> Answers:
@@ -183,13 +183,13 @@ def check_voters_as_planned(facts: Facts) -> Answers:
     if problem := quorum_unknown(state):
         yield problem
     elif args.change == "remove" and find(args, state.members) is None:
-        yield allow(f"{member_name_in(args, state)} has already been removed")
+        yield Pass(f"{member_name_in(args, state)} has already been removed")
     elif now == args.voters:
-        yield allow(f"{plural(now, 'voter')}, as planned")
+        yield Pass(f"{plural(now, 'voter')}, as planned")
     else:
         count = f"{plural(now, 'voter')} instead of {args.voters}"
         text = f"{count}: the membership changed after this plan was created"
-        yield refuse(f"{text}; dismiss it and scale again", final=True)
+        yield Refusal(f"{text}; dismiss it and scale again", Lift.NEW_PLAN)
 
 
 def check_quorum_if_cut_off(facts: Facts) -> Answers:
@@ -201,11 +201,11 @@ def check_quorum_if_cut_off(facts: Facts) -> Answers:
     if problem := quorum_unknown(state):
         yield problem
     elif now.voters <= 1 or row is None or not row.is_voter:
-        yield allow(f"quorum does not depend on this member: {now.sentence()}")
+        yield Pass(f"quorum does not depend on this member: {now.sentence()}")
     else:
         after = after_losing(state, [row])
         text = f"if its peers cannot reach {sanitize(row.name)} at these URLs: {after.sentence()}"
-        yield Answer(after.has_quorum, text, overridable=True)
+        yield Pass(text) if after.has_quorum else Refusal(text, Lift.WAIVER)
 
 
 def check_holds_no_vote(facts: Facts) -> Answers:
@@ -216,13 +216,13 @@ def check_holds_no_vote(facts: Facts) -> Answers:
     name = member_name_in(args, state)
 
     if member is None and state.members_error and state.answers:
-        yield refuse(f"the member list is outdated: {sanitize(state.members_error)}", overridable=True)
+        yield Refusal(f"the member list is outdated: {sanitize(state.members_error)}", Lift.WAIVER)
     elif member is None:
-        yield allow(f"{name} is no longer a member")
+        yield Pass(f"{name} is no longer a member")
     elif member.is_learner or not member.started:
-        yield allow(f"{name} does not count for quorum")
+        yield Pass(f"{name} does not count for quorum")
     else:
-        yield refuse(f"{name} is a voter: remove it before its node is decommissioned")
+        yield Refusal(f"{name} is a voter: remove it before its node is decommissioned")
 
 
 # -- verifications -------------------------------------------------------------------------

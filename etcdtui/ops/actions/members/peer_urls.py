@@ -8,7 +8,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.actions.members import steps as members_steps
 from etcdtui.ops.arguments.members import EtcdAllows, HasPeerUrls, OfMember, QuorumIfCutOff, UpdatePeerUrls
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
-from etcdtui.ops.engine.answers import Veto
+from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shortcuts import shortcut
@@ -41,7 +41,7 @@ def check_stays_learner(facts: Facts) -> Answers:
         if version and row and row.member and row.member.is_learner:
             effect = f"etcd {version} would immediately make it a voter, even if it is down"
             hint = "promote it first, or remove it and add it again with the new URLs"
-            yield Veto(f"{sanitize(row.name)} is a learner, and {effect}", hint)
+            yield Refusal(f"{sanitize(row.name)} is a learner, and {effect}", hint=hint)
 
 
 def _update_step(row: EndpointRow, member: Member, urls: tuple[str, ...], undo: Step | None) -> Step:

@@ -29,7 +29,7 @@ from etcdtui.ops.arguments.members import (
     SetSize,
     StaysHealthy,
 )
-from etcdtui.ops.engine.answers import allow, refuse
+from etcdtui.ops.engine.answers import Lift, Pass, Refusal
 from etcdtui.ops.engine.executors import Context, Done, executor
 from etcdtui.ops.engine.plan import Step, guarded_like, with_guard
 from etcdtui.ops.engine.preconditions import Answers, Facts
@@ -148,7 +148,7 @@ def check_pods_join(facts: Facts) -> Answers:
     for step in facts.steps:
         starts_empty = step.is_a(ReplaceVolume) or (step.is_a(SetSize) and not retires_node(step))
         if starts_empty and (doubt := orchestrated(facts.provider).replicas.join_doubt(step.node)):
-            yield refuse(doubt, overridable=True)
+            yield Refusal(doubt, Lift.WAIVER)
 
 
 def check_no_member(facts: Facts) -> Answers:
@@ -157,11 +157,11 @@ def check_no_member(facts: Facts) -> Answers:
     member = member_by_urls(state.members, args.peer_urls)
 
     if not state.members_known or state.members_error:
-        yield refuse("the member list is not known")
+        yield Refusal("the member list is not known")
     elif member is not None:
-        yield refuse(f"a previous {sanitize(args.node)} is still member {member.hex_id}: remove it first")
+        yield Refusal(f"a previous {sanitize(args.node)} is still member {member.hex_id}: remove it first")
     else:
-        yield allow(f"{sanitize(args.node)} is not a member yet")
+        yield Pass(f"{sanitize(args.node)} is not a member yet")
 
 
 # -- verifications ---------------------------------------------------------------------------

@@ -8,7 +8,7 @@ from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.actions.members.checks import find
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.members import AddMember, ArchiveOldData, PromoteMember, RemoveMember, SetSize
-from etcdtui.ops.engine.answers import Veto
+from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.engine.plan import Step, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.clients.dependent_plans import retires_node
@@ -26,8 +26,8 @@ def check_healthy_to_scale(facts: Facts) -> Answers:
         return
 
     if unhealthy := unhealthy_members(facts.state, _members_in_hand(facts)):
-        yield Veto(
-            f"not all members are healthy: {', '.join(unhealthy)}", "start, replace or remove them first"
+        yield Refusal(
+            f"not all members are healthy: {', '.join(unhealthy)}", hint="start, replace or remove them first"
         )
 
 
@@ -64,10 +64,10 @@ def check_pods_reach_members(facts: Facts) -> Answers:
         if row.member and row.node and row.member.peer_urls and all(map(is_loopback, row.member.peer_urls)):
             name = sanitize(row.name)
             url = sanitize((*row.node.peer_urls, "URL")[0])
-            yield Veto(
+            yield Refusal(
                 f"a new pod cannot reach {name} at its peer URL {sanitize(row.member.peer_urls[0])}",
-                "make it listen on the pod's address, then change its peer URL",
-                Command.action("update-peer-urls", name, peer_urls=url),
+                hint="make it listen on the pod's address, then change its peer URL",
+                command=Command.action("update-peer-urls", name, peer_urls=url),
             )
 
 
@@ -89,7 +89,9 @@ def check_learner_stays_up(facts: Facts) -> Answers:
         member = find(promotion, facts.state.members) if promotion else None
         row = facts.state.row_of_member(member.id) if member and member.is_learner else None
         if row and row.node and (why := parts.pods.leaving_reason(row.node.name)):
-            yield Veto(f"{sanitize(row.name)} must not become a voter: {why}", "wait until it runs again")
+            yield Refusal(
+                f"{sanitize(row.name)} must not become a voter: {why}", hint="wait until it runs again"
+            )
 
 
 def check_can_archive(facts: Facts) -> Answers:
@@ -104,4 +106,6 @@ def check_can_archive(facts: Facts) -> Answers:
         operation = attempt(partial(provisioning_of(facts.provider).plan_archive_old_data, archive.node))
         if isinstance(operation, Unknown):
             hint = "repair or mount its disk first; if the disk is lost for good, use remove-member"
-            yield Veto(f"the data of {sanitize(archive.node)} may be intact: {operation.reason}", hint)
+            yield Refusal(
+                f"the data of {sanitize(archive.node)} may be intact: {operation.reason}", hint=hint
+            )

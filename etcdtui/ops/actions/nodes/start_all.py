@@ -14,7 +14,7 @@ from etcdtui.ops.actions.nodes.start_stop import may_be_looping, start_sentence
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.nodes import DataIsOlder, StartAll
 from etcdtui.ops.engine.action import Action, Reach, Request, Scope, make_plan
-from etcdtui.ops.engine.answers import Veto
+from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.engine.node_data import stored_data, unread_warning
 from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
 from etcdtui.ops.engine.preconditions import Answers, Facts
@@ -180,7 +180,7 @@ def _start_together(request: Request, down: list[Node]) -> Plan:
     step = replace(start_all_step(provider), verify=Check.of(ClusterHealthy(tuple(n.name for n in down))))
     consequences: list[Note | str] = [start_sentence(state, down)]
     for answer in _check_against_serving(request, down):
-        if isinstance(answer, Veto):
+        if isinstance(answer, Refusal):
             raise answer.as_error(CannotPlan)
         consequences.append(answer)
 
@@ -236,17 +236,17 @@ def check_resumed_start(facts: Facts) -> Answers:
         yield from check_election(facts)
 
 
-def _check_one_cluster(request: Request, held: Mapping[str, StoredData]) -> Iterator[Veto]:
+def _check_one_cluster(request: Request, held: Mapping[str, StoredData]) -> Iterator[Refusal]:
     """Refuse if too much data is archived, or if the nodes would form two clusters."""
     holders = sum(not data.empty for data in held.values())
     if holders < quorum_to_elect(request.state) and (veto := unfinished_rebuild(request)):
         yield veto
     # After a loss of data, `OnlyCopy` refuses, and names the node to recover from.
     if request.state.data_loss is None and (rivals := rival_clusters(held)):
-        yield Veto(rivals, KEEP_ONE)
+        yield Refusal(rivals, hint=KEEP_ONE)
 
 
-def _check_against_serving(request: Request, nodes: Iterable[Node]) -> Iterator[Veto | Note]:
+def _check_against_serving(request: Request, nodes: Iterable[Node]) -> Iterator[Refusal | Note]:
     """Refuse data that conflicts with the serving cluster. Without a leader, there is none."""
     state = request.state
     if state.leader_id is None:
@@ -259,17 +259,17 @@ def _check_against_serving(request: Request, nodes: Iterable[Node]) -> Iterator[
         elif data and state.data_loss is None:
             conflict = conflict_with_serving(request.provider, node.name, data, state)
             if conflict:
-                yield Veto(conflict, "replace it, or start the other nodes one by one")
+                yield Refusal(conflict, hint="replace it, or start the other nodes one by one")
 
 
-def _check_empty_quorum(state: ClusterState, held: Mapping[str, StoredData]) -> Iterator[Veto]:
+def _check_empty_quorum(state: ClusterState, held: Mapping[str, StoredData]) -> Iterator[Refusal]:
     """Refuse if the nodes without data could elect a leader, unless another check reports that loss."""
     quorum = quorum_to_elect(state)
     empty = [name for name, data in held.items() if data.empty]
     is_reported = state.data_loss is not None or find_gap(held, quorum) is not None
     if not is_reported and quorum <= len(empty) < len(held):
         text = f"{name_list(empty)} have no data, and could form an empty cluster"
-        yield Veto(text, RECOVER_HINT, Command("recover-quorum"))
+        yield Refusal(text, hint=RECOVER_HINT, command=Command("recover-quorum"))
 
 
 def _progress(check: StartCheck) -> tuple[int, int]:

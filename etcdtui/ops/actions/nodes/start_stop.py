@@ -28,7 +28,7 @@ from etcdtui.ops.arguments.recovery import (
     UnarchiveData,
 )
 from etcdtui.ops.engine.action import Action, Reach, Request, Scope, make_plan, target
-from etcdtui.ops.engine.answers import Veto, refuse
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.cancelling import stopped_nodes
 from etcdtui.ops.engine.node_text import node_detail
 from etcdtui.ops.engine.plan import Plan, Step, checks
@@ -66,10 +66,10 @@ def check_keeps_data(facts: Facts) -> Answers:
     after = after_losing(state, lost_rows(args, state))
 
     if state.members_known and after.has_quorum:
-        yield refuse(args.reason, overridable=True)
+        yield Refusal(args.reason, Lift.WAIVER)
     else:
         text = f"{args.reason}; {after.healthy} of {after.voters} voters would keep their data"
-        yield refuse(f"{text}, quorum is {after.quorum}")
+        yield Refusal(f"{text}, quorum is {after.quorum}")
 
 
 def stopped_first(plan: Plan, state: ClusterState, provider: Provider) -> Plan:
@@ -309,7 +309,7 @@ def check_pod_has_its_turn(facts: Facts) -> Answers:
         if step.is_a(StopNode, RestartNode, KillNode) and (
             why := parts.pods.return_blocked_reason(step.node)
         ):
-            yield Veto(why, "first fix the pods that are not ready")
+            yield Refusal(why, hint="first fix the pods that are not ready")
 
 
 def _election_sentence(state: ClusterState, row: EndpointRow) -> str:

@@ -6,7 +6,7 @@ from etcdtui.model.notes import Note, Topic, effect, warning
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.actions.purge.selection import Selection
 from etcdtui.ops.arguments.keys import PurgeIsSafe
-from etcdtui.ops.engine.answers import allow, refuse
+from etcdtui.ops.engine.answers import Lift, Pass, Refusal
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.keys import undelete_flags
 from etcdtui.ops.shared.keys.names import count_keys, join_names
@@ -63,6 +63,6 @@ def _effects(selection: Selection) -> Iterator[Note | str]:
 def check_purge_is_safe(facts: Facts) -> Answers:
     """Refuse a purge that can damage more than its keys."""
     if risks := facts.arguments(PurgeIsSafe).risks:
-        yield refuse("; ".join(risks), overridable=True)
+        yield Refusal("; ".join(risks), Lift.WAIVER)
     else:
-        yield allow("no protected kinds, finalizers or dependents")
+        yield Pass("no protected kinds, finalizers or dependents")

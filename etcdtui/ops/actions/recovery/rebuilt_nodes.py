@@ -2,7 +2,7 @@
 
 from etcdtui.ops.actions.recovery.actions import require_all_managed
 from etcdtui.ops.arguments.recovery import RestoreNode
-from etcdtui.ops.engine.answers import refuse
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.copies.retirement import source_node
@@ -26,4 +26,4 @@ def check_rebuilt_nodes(facts: Facts) -> Answers:
             yield veto
         else:
             # An unmounted disk may have newer data, or the vote that the quorum lacks.
-            yield refuse(str(veto.as_error()), loses_data=True)
+            yield Refusal(str(veto.as_error()), Lift.DATA_LOSS)

@@ -22,7 +22,7 @@ from etcdtui.ops.actions.recovery import salvage_file
 from etcdtui.ops.actions.recovery.salvage_choice import NodeCopies
 from etcdtui.ops.arguments.recovery import REVISION_BUMP, ConfirmSalvage, SalvageNeeded
 from etcdtui.ops.engine.action import Action, Kind, Reach, Request, Scope, make_plan, option, target
-from etcdtui.ops.engine.answers import Answer, allow, refuse
+from etcdtui.ops.engine.answers import Answer, Lift, Pass, Refusal
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Plan, Step, with_guard
 from etcdtui.ops.engine.preconditions import Answers, Facts
@@ -52,17 +52,15 @@ def _salvage_needed(args: SalvageNeeded, state: ClusterState) -> Answer:
     healthy = [row for row in state.voters if is_healthy_voter(state, row)]
     healthy_others = [row for row in healthy if row.node is None or row.node.name != args.node]
     if len(healthy_others) >= quorum:
-        return refuse(f"the other members have quorum: {command} loses nothing")
+        return Refusal(f"the other members have quorum: {command} loses nothing")
     if len(healthy) >= quorum:
-        return refuse(
-            "the cluster is serving clients: salvage it only if its data is wrong", overridable=True
-        )
+        return Refusal("the cluster is serving clients: salvage it only if its data is wrong", Lift.WAIVER)
 
     usable = [row.name for row in state.rows if _may_be_usable(row, args)]
     if len(usable) >= quorum:
         text = f"{sanitize(', '.join(usable))} may be able to form a quorum without any loss"
-        return refuse(f"{text}: start them, then use {command}", overridable=True)
-    return allow("too few undamaged members are left for a quorum")
+        return Refusal(f"{text}: start them, then use {command}", Lift.WAIVER)
+    return Pass("too few undamaged members are left for a quorum")
 
 
 def _may_be_usable(row: EndpointRow, args: SalvageNeeded) -> bool:

@@ -229,7 +229,7 @@ def _read_copies(
         if node.unreachable:
             return Unknown("it is unreachable")
         for refusal in unmounted(provider, [node.name]).values():
-            return Unknown(refusal.message)
+            return Unknown(refusal.reason)
 
         is_archived = False
         archive = NO_DATA.data

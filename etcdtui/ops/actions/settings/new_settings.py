@@ -19,7 +19,7 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.answers import Veto
+from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.clients import lockout
@@ -58,13 +58,13 @@ def read_settings(provider: Provider, node: str) -> MemberSettings:
     return provider.inspector.node_config(node).settings
 
 
-def check_all_nodes(state: ClusterState) -> Iterator[Veto]:
+def check_all_nodes(state: ClusterState) -> Iterator[Refusal]:
     for node in state.nodes:
         if node.unreachable:
-            yield Veto(f"{sanitize(node.name)} is unreachable: {sanitize(node.detail)}")
+            yield Refusal(f"{sanitize(node.name)} is unreachable: {sanitize(node.detail)}")
     for row in state.rows:
         if row.member is not None and row.node is None:
-            yield Veto(f"{sanitize(row.name)} has no node in this profile", "add its host first")
+            yield Refusal(f"{sanitize(row.name)} has no node in this profile", hint="add its host first")
 
 
 def _validate(state: ClusterState, row: EndpointRow, settings: MemberSettings, changes: Changes) -> None:
@@ -95,7 +95,7 @@ def _check_v2_keys(request: Request, current: Iterable[MemberSettings], changes:
     if isinstance(keys, Unknown):
         yield unchecked("whether there are v2 keys, to which clients would lose access", keys.reason)
     elif keys:
-        yield Veto(
+        yield Refusal(
             f"without {name}, clients would lose access to {describe_v2_keys(keys)}",
-            "move them to the v3 API (Patroni: `etcd3:`), then run ETCDCTL_API=2 etcdctl rm -r KEY",
+            hint="move them to the v3 API (Patroni: `etcd3:`), then run ETCDCTL_API=2 etcdctl rm -r KEY",
         )

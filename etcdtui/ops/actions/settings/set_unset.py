@@ -33,7 +33,7 @@ from etcdtui.ops.engine.action import (
     make_plan,
     option,
 )
-from etcdtui.ops.engine.answers import Veto
+from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Args, Plan, Step
 from etcdtui.ops.engine.verifications import CheckResult
@@ -148,7 +148,7 @@ def _plan(request: Request, action: str, title: str, closing: str, changes: Chan
     if any(node.container for node in state.nodes):
         # The operator makes this change by hand, so no step will check it.
         for answer in check_changes(request, current, changes):
-            if isinstance(answer, Veto):
+            if isinstance(answer, Refusal) and not answer.yields_to_consent:
                 raise answer.as_error(CannotPlan)
         leave_settings(request, changes)
     edits: dict[str, tuple[FileEdit, ...]] = {}

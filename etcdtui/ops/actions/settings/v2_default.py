@@ -6,7 +6,7 @@ from etcdtui.model.settings.setting import Setting
 from etcdtui.model.settings.versions import V2_OFF_SINCE
 from etcdtui.model.text import describe_v2_keys, name_list, sanitize
 from etcdtui.model.unknown import Unknown
-from etcdtui.ops.engine.answers import refuse
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.recovery.v2_keys import existing_keys
 from etcdtui.ops.shared.rolling.version_change import target_version
@@ -34,9 +34,9 @@ def check_v2_stays_on(facts: Facts) -> Answers:
     advice = f"to keep it on, first run {Command('settings set', ('enable-v2=true',))}"
     keys = existing_keys(facts.request)
     if isinstance(keys, Unknown):
-        yield refuse(f"{change}, and it may have keys ({keys.reason}): {advice}", overridable=True)
+        yield Refusal(f"{change}, and it may have keys ({keys.reason}): {advice}", Lift.WAIVER)
     elif keys:
-        yield refuse(f"{change}, so clients would lose access to {describe_v2_keys(keys)}: {advice}")
+        yield Refusal(f"{change}, so clients would lose access to {describe_v2_keys(keys)}: {advice}")
     else:
         yield warning(f"{change}. It has no keys; {advice}")
 

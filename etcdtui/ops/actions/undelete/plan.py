@@ -14,7 +14,7 @@ from etcdtui.ops.actions.undelete.writer import Writer
 from etcdtui.ops.arguments.backups import UndeleteFits, UndeleteKeys
 from etcdtui.ops.arguments.keys import WritesAccepted
 from etcdtui.ops.engine.action import Request, make_plan
-from etcdtui.ops.engine.answers import allow, refuse
+from etcdtui.ops.engine.answers import Lift, Pass, Refusal
 from etcdtui.ops.engine.executors import Context, executor, report_progress
 from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
@@ -102,9 +102,9 @@ def check_undelete_fits(facts: Facts) -> Answers:
             text = (
                 f"{sanitize(row.name)} would have {si_bytes(grown)} of its quota of {si_bytes(space.quota)}"
             )
-            yield refuse(f"{text}: then the cluster rejects all writes", overridable=True)
+            yield Refusal(f"{text}: then the cluster rejects all writes", Lift.WAIVER)
             return
-    yield allow(f"{si_bytes(added)} fit into the database")
+    yield Pass(f"{si_bytes(added)} fit into the database")
 
 
 @executor(UndeleteKeys)

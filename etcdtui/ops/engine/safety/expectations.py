@@ -17,7 +17,7 @@ from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
 from etcdtui.ops.arguments.settings import Reconfigure
-from etcdtui.ops.engine.answers import Answer, refuse
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.plan import Expected, Plan, Step, all_args
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import has_member_scripts
@@ -117,25 +117,25 @@ def replacement(step: Step, state: ClusterState) -> Member | None:
     return row.member if row is not None and row.member_id not in expected else None
 
 
-def differences(step: Step, state: ClusterState, provider: Provider) -> Iterator[Answer]:
+def differences(step: Step, state: ClusterState, provider: Provider) -> Iterator[Refusal]:
     """Yield a refusal for each expectation that the step's node does not meet."""
     node = sanitize(step.node)
     # The scripts of some pods replace their member whenever the plan restarts them.
     if (member := replacement(step, state)) and not has_member_scripts(provider):
-        yield refuse(f"{node} was replaced by member {member.hex_id} since the plan was made", final=True)
+        yield Refusal(f"{node} was replaced by member {member.hex_id} since the plan was made", Lift.NEW_PLAN)
 
     versions = step.expects.versions
     if versions and (version := _running_version(step, state)) and version not in versions:
         text = f"{node} runs etcd {version} now, and the plan expects {' or '.join(versions)}"
-        yield refuse(text, overridable=True)
+        yield Refusal(text, Lift.WAIVER)
 
     if (edit := _edit(step)) is None or (allowed := step.expects.settings) is None:
         return
     if isinstance(settings := _read_settings(provider, step.node), Unknown):
-        yield refuse(f"the settings of {node} are unknown: {settings.reason}", overridable=True)
+        yield Refusal(f"the settings of {node} are unknown: {settings.reason}", Lift.WAIVER)
     elif changed := ", ".join(_later_changes(edit, allowed, settings)):
         text = f"the plan would overwrite a later change on {node} ({sanitize(changed, 400)})"
-        yield refuse(text, overridable=True)
+        yield Refusal(text, Lift.WAIVER)
 
 
 def reverted(step: Step, state: ClusterState, provider: Provider) -> Iterator[str]:

@@ -12,7 +12,7 @@ from etcdtui.ops.arguments.cluster import (
     SameMembers,
 )
 from etcdtui.ops.arguments.members import RemoveMember
-from etcdtui.ops.engine.answers import Answer, allow, refuse
+from etcdtui.ops.engine.answers import Answer, Pass, Refusal
 from etcdtui.ops.engine.plan import Check, Plan, Step
 
 
@@ -63,34 +63,34 @@ def _same_cluster(args: SameCluster, state: ClusterState) -> Answer:
     planned = args.cluster_id
     seen = state.cluster_id
     if was_recreated(args.place, state.location):
-        return refuse(f"the plan is for another cluster named {sanitize(state.name)}")
+        return Refusal(f"the plan is for another cluster named {sanitize(state.name)}")
     if seen is not None and seen == args.new_cluster_id:
-        return allow(f"cluster {seen:x} is the one that the plan creates")
+        return Pass(f"cluster {seen:x} is the one that the plan creates")
     if planned is None or seen is None:
-        return allow("cluster ID unknown: no endpoint is responding" if seen is None else "")
+        return Pass("cluster ID unknown: no endpoint is responding" if seen is None else "")
     if planned != seen:
-        return refuse(f"cluster ID mismatch: the plan is for {planned:x}, the endpoints belong to {seen:x}")
-    return allow(f"cluster ID matches the plan: {seen:x}")
+        return Refusal(f"cluster ID mismatch: the plan is for {planned:x}, the endpoints belong to {seen:x}")
+    return Pass(f"cluster ID matches the plan: {seen:x}")
 
 
 def _member_present(args: MembersPresent, state: ClusterState) -> Answer:
     """Check that the members still exist."""
     if not args.members or not state.members_known:
-        return allow("" if not args.members else "the member list is not known")
+        return Pass("" if not args.members else "the member list is not known")
     listed = {m.id for m in state.members}
     gone = [f"{mid:x}" for mid in args.members if mid not in listed]
     if gone:
-        return refuse(f"member {', '.join(gone)} is no longer in the member list")
-    return allow("all affected members are in the member list")
+        return Refusal(f"member {', '.join(gone)} is no longer in the member list")
+    return Pass("all affected members are in the member list")
 
 
 def _same_members(args: SameMembers, state: ClusterState) -> Answer:
     """Check that the membership has not changed since planning."""
     if not state.members_known or state.members_error:
-        return allow()
+        return Pass()
     before = set(args.members)
     now = {m.id for m in state.members}
     changed = [f"{sanitize(state.label(mid))} is new" for mid in sorted(now - before)]
     changed += [f"{mid:x} is gone" for mid in sorted(before - now)]
     text = f"the membership has changed since the plan was made: {', '.join(changed)}"
-    return Answer(not changed, text if changed else "")
+    return Refusal(text) if changed else Pass()

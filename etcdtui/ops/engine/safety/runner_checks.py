@@ -11,7 +11,7 @@ from etcdtui.errors import PlanStale
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note
 from etcdtui.model.unknown import Unknown
-from etcdtui.ops.engine.answers import Answer, refuse
+from etcdtui.ops.engine.answers import Answer, Lift, Refusal
 from etcdtui.ops.engine.lock import HeldLock
 from etcdtui.ops.engine.node_data import foreign_data, unread_warning
 from etcdtui.ops.engine.plan import Plan
@@ -34,7 +34,7 @@ class BeforeStep:
 def check_no_second_cluster(now: BeforeStep) -> Iterator[Answer]:
     """Stop the nodes that have formed another cluster during the plan. A precondition may change nothing."""
     if split := stop_foreign_nodes(now.provider, now.plan, now.index, now.state):
-        yield refuse(split, final=True)
+        yield Refusal(split, Lift.NEW_PLAN)
 
 
 def check_same_cluster(now: BeforeStep) -> Iterator[Answer]:
@@ -47,7 +47,7 @@ def check_same_cluster(now: BeforeStep) -> Iterator[Answer]:
 
 def check_lock_is_held(now: BeforeStep) -> Iterator[Answer]:
     if now.lock is not None and (lost := now.lock.check(now.state)):
-        yield refuse(lost)
+        yield Refusal(lost)
 
 
 def check_own_data(now: BeforeStep) -> Iterator[Answer | Note]:
@@ -58,7 +58,7 @@ def check_own_data(now: BeforeStep) -> Iterator[Answer | Note]:
         # The step archives that data. A refusal would leave a cluster with a bad sector stopped.
         yield unread_warning(step.node, foreign)
     elif foreign:
-        yield refuse(foreign)
+        yield Refusal(foreign)
 
 
 RUNNER_CHECKS: tuple[Callable[[BeforeStep], Iterator[Answer | Note]], ...] = (

@@ -4,7 +4,7 @@ from etcdtui.errors import CannotPlan
 from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.answers import Veto
+from etcdtui.ops.engine.answers import Refusal
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import data_of, has_hosts
 from etcdtui.suggestions import Command
@@ -17,7 +17,7 @@ def require_finished(request: Request) -> None:
         raise veto.as_error(CannotPlan)
 
 
-def unfinished_rebuild(request: Request) -> Veto | None:
+def unfinished_rebuild(request: Request) -> Refusal | None:
     """Return a veto if the newest data may be in the archives of an unfinished restore or recovery."""
     state = request.state
     record = next((record for record in reversed(state.unfinished) if record.replaces_data), None)
@@ -28,8 +28,8 @@ def unfinished_rebuild(request: Request) -> Veto | None:
     if record.is_own:
         undo = Command("undo", (record.plan,))
         hint = "finish it" if record.is_undo else f"revert it with {undo}, or finish it"
-        return Veto(text, hint, Command("resume", (record.plan,)))
-    return Veto(text, "end it first", Command.action("take-over"))
+        return Refusal(text, hint=hint, command=Command("resume", (record.plan,)))
+    return Refusal(text, hint="end it first", command=Command.action("take-over"))
 
 
 def unread_operations(provider: Provider, state: ClusterState) -> Unknown | None:

@@ -4,16 +4,16 @@ from etcdtui.model.state.space import WAL_SEGMENT_BYTES, largest_database, space
 from etcdtui.model.text import si_bytes
 from etcdtui.ops.arguments.maintenance import Compact, Defragment
 from etcdtui.ops.arguments.members import PrepareNode
-from etcdtui.ops.engine.answers import Answer, refuse
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.suggestions import Command
 
 
-def no_space(reason: str) -> Answer:
+def no_space(reason: str) -> Refusal:
     text = f"{reason}: the old data is kept in addition to the new data, so free some space first"
     text += f"; {Command('cleanup')} lists etcdtui's archives"
-    return refuse(text, overridable=True)
+    return Refusal(text, Lift.WAIVER)
 
 
 def check_database_space(facts: Facts) -> Answers:

@@ -8,7 +8,7 @@ from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import (
     Settled,
 )
-from etcdtui.ops.engine.answers import refuse
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.plan import Check, Plan, with_guard
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.safety.identity import identity_answers
@@ -22,10 +22,10 @@ def check_identity(facts: Facts) -> Answers:
 def check_settled(facts: Facts) -> Answers:
     """Refuse a plan that may be based on a part of the cluster."""
     if recorded := _recorded_timeout(facts.plan):
-        answer = refuse(f"the plan may be incomplete: {sanitize(recorded.timeout)}", overridable=True)
+        answer = Refusal(f"the plan may be incomplete: {sanitize(recorded.timeout)}", Lift.WAIVER)
         yield replace(answer, check=Check.of(recorded))
     elif _lacks_results(facts.plan, facts.state):
-        answer = refuse(facts.state.timeout_sentence(), overridable=True)
+        answer = Refusal(facts.state.timeout_sentence(), Lift.WAIVER)
         yield replace(answer, check=Check.of(Settled()))
 
 

@@ -7,9 +7,9 @@ from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.members import UpdatePeerUrls
 from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.recovery import ArchiveData, CopyData
-from etcdtui.ops.engine.answers import refuse
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.plan import Plan
-from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
+from etcdtui.ops.engine.preconditions import Answers, Facts, Moment, optional
 from etcdtui.ops.shared.checks.archived_data import unread_operations
 from etcdtui.providers.capabilities import has_member_scripts
 
@@ -44,7 +44,7 @@ def check_only_copy(facts: Facts) -> Answers:
 
     if is_harmful:
         way = f"recover the quorum from {sanitize(loss.keeper)}" if loss.keeper else "restore a snapshot"
-        yield refuse(f"{loss.sentence()}; {way}", loses_data=True)
+        yield Refusal(f"{loss.sentence()}; {way}", Lift.DATA_LOSS)
 
 
 def _may_delete_data_again(facts: Facts) -> bool:
@@ -60,7 +60,7 @@ def check_records_readable(facts: Facts) -> Answers:
     if not depends_on_data(facts.plan):
         return
     if facts.state.leader_id is None and (unread := unread_operations(facts.provider, facts.state)):
-        yield unread.about("whether an operation is unfinished")
+        yield optional(unread.about("whether an operation is unfinished"))
     if not facts.unreadable_records:
         return
 
@@ -70,4 +70,4 @@ def check_records_readable(facts: Facts) -> Answers:
     if all_respond or all(step.has(Trait.SAVES_SNAPSHOT) for step in facts.steps):
         yield warning(text)
     else:
-        yield refuse(text, overridable=True)
+        yield Refusal(text, Lift.WAIVER)

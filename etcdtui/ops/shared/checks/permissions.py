@@ -6,7 +6,7 @@ from etcdtui.ops.arguments.maintenance import Defragment
 from etcdtui.ops.arguments.members import AddMember, PromoteMember, RemoveMember, UpdatePeerUrls
 from etcdtui.ops.arguments.recovery import ForceNewCluster, RestoreNode
 from etcdtui.ops.arguments.rolling import EnableDowngrade
-from etcdtui.ops.engine.answers import refuse
+from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.engine.preconditions import Answers, Facts
 
@@ -32,4 +32,4 @@ def check_root_role(facts: Facts) -> Answers:
             reader(leader.endpoint).hash_kv(CALL_TIMEOUT, revision=_FUTURE_REVISION)
         except NotPermitted as error:
             step = next(step for step in facts.steps if step.is_a(*NEED_ROOT_ROLE))
-            yield refuse(f"only a user with etcd's root role may {step.title}: {error}")
+            yield Refusal(f"only a user with etcd's root role may {step.title}: {error}")

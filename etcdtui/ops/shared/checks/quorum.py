@@ -4,7 +4,7 @@ from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.state.quorum import QuorumStatus, after_losing, describe_stopping, quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.nodes import Loss, QuorumAfterLoss
-from etcdtui.ops.engine.answers import Answer, allow, refuse
+from etcdtui.ops.engine.answers import Answer, Lift, Pass, Refusal
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.safety.transition import is_down
 
@@ -26,17 +26,17 @@ def quorum_after_loss(args: QuorumAfterLoss, state: ClusterState) -> Answer:
     voting = [row for row in state.voters if row.key in {r.key for r in lost}]
     after = after_losing(state, lost)
     if not voting:
-        return allow(f"no voter is affected: {quorum_status(state).sentence()}")
+        return Pass(f"no voter is affected: {quorum_status(state).sentence()}")
     names = _join_with_and([sanitize(row.name) for row in voting])
     if after.has_quorum:
         text = f"without {names}, {after.healthy} of {after.voters} voters are healthy"
-        return allow(f"{text}, failure tolerance {after.failure_tolerance}")
+        return Pass(f"{text}, failure tolerance {after.failure_tolerance}")
     if all(is_down(state, row) for row in voting):
-        return allow(f"{names} {'is' if len(voting) == 1 else 'are'} already down: no vote is lost")
+        return Pass(f"{names} {'is' if len(voting) == 1 else 'are'} already down: no vote is lost")
     reason = _describe_quorum_loss(args.doing, names, voting, after, state)
     # The outage hits all voters, and each of them decides whether the quorum returns.
     voters = tuple(member.hex_id for member in state.members if not member.is_learner)
-    return Answer(ok=False, reason=reason, overridable=True, is_outage=True, subjects=voters)
+    return Refusal(reason, Lift.CONFIRMATION, subjects=voters)
 
 
 def lost_rows(args: Loss, state: ClusterState) -> tuple[EndpointRow, ...]:
@@ -61,16 +61,16 @@ def quorum_unknown(state: ClusterState) -> Answer | None:
         if row.reading.answered and read_at is not None and state.taken_at - read_at > limit:
             age = f"{state.taken_at - read_at:.0f} s old"
             reason = "updates are paused" if state.paused else "no endpoint was polled since"
-            return refuse(f"quorum unknown: the last status is {age}, {reason}")
+            return Refusal(f"quorum unknown: the last status is {age}, {reason}")
     if not state.members_known:
         reason = sanitize(state.members_error) or "no endpoint returned it"
-        return refuse(f"quorum unknown: the member list could not be read: {reason}", overridable=True)
+        return Refusal(f"quorum unknown: the member list could not be read: {reason}", Lift.WAIVER)
     if state.members_error and state.answers:
         reason = sanitize(state.members_error)
-        return refuse(f"quorum unknown: the member list is outdated: {reason}", overridable=True)
+        return Refusal(f"quorum unknown: the member list is outdated: {reason}", Lift.WAIVER)
     if state.provider_error and state.nodes and state.answers:
         reason = sanitize(state.provider_error)
-        return refuse(f"quorum unknown: a voter may be stopping unseen: {reason}", overridable=True)
+        return Refusal(f"quorum unknown: a voter may be stopping unseen: {reason}", Lift.WAIVER)
     return None
 
 
@@ -80,7 +80,7 @@ def _may_be_voter(state: ClusterState, lost: tuple[EndpointRow, ...]) -> Answer 
     if not strangers or all(v.node is not None for v in state.voters):
         return None
     text = f"{sanitize(strangers[0].name)} runs, but its member is unknown"
-    return refuse(f"{text}: it may be a voter", overridable=True)
+    return Refusal(f"{text}: it may be a voter", Lift.WAIVER)
 
 
 def _describe_quorum_loss(

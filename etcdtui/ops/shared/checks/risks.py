@@ -10,29 +10,29 @@ from etcdtui.ops.arguments.certs import CertificateDiffers
 from etcdtui.ops.arguments.cluster import OnlyControlPlane
 from etcdtui.ops.arguments.members import HaltIsCertain
 from etcdtui.ops.arguments.nodes import DataIsOlder
-from etcdtui.ops.engine.answers import refuse
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.preconditions import Answers, Facts
 
 
 def check_data_is_older(facts: Facts) -> Answers:
     risk = facts.arguments(DataIsOlder)
-    yield refuse(risk.reason, overridable=not risk.loses_data, loses_data=risk.loses_data)
+    yield Refusal(risk.reason, Lift.DATA_LOSS if risk.loses_data else Lift.WAIVER)
 
 
 def check_halt_is_certain(facts: Facts) -> Answers:
-    yield refuse(facts.arguments(HaltIsCertain).reason, overridable=True)
+    yield Refusal(facts.arguments(HaltIsCertain).reason, Lift.WAIVER)
 
 
 def check_snapshot_of_cluster(facts: Facts) -> Answers:
-    yield refuse(facts.arguments(SnapshotOfCluster).reason, overridable=True)
+    yield Refusal(facts.arguments(SnapshotOfCluster).reason, Lift.WAIVER)
 
 
 def check_clients_keep_access(facts: Facts) -> Answers:
-    yield refuse(facts.arguments(ClientsKeepAccess).reason, overridable=True)
+    yield Refusal(facts.arguments(ClientsKeepAccess).reason, Lift.WAIVER)
 
 
 def check_certificate_differs(facts: Facts) -> Answers:
-    yield refuse(facts.arguments(CertificateDiffers).reason, overridable=True)
+    yield Refusal(facts.arguments(CertificateDiffers).reason, Lift.WAIVER)
 
 
 def check_only_control_plane(facts: Facts) -> Answers:
@@ -41,4 +41,4 @@ def check_only_control_plane(facts: Facts) -> Answers:
         f"the Kubernetes API is at {endpoint}, so there may be other control planes, and "
         "restoring only this one would split the cluster: add --ssh with their hosts"
     )
-    yield refuse(text, loses_data=True)
+    yield Refusal(text, Lift.DATA_LOSS)

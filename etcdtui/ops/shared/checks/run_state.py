@@ -3,7 +3,7 @@
 from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.nodes import NodeNotBack, NodeRunning, NodeStopped
-from etcdtui.ops.engine.answers import Answer, allow, refuse
+from etcdtui.ops.engine.answers import Answer, Lift, Pass, Refusal
 from etcdtui.ops.engine.node_text import describe_node, node_detail
 from etcdtui.ops.engine.preconditions import Answers, Facts
 
@@ -13,8 +13,8 @@ def _node(name: str, state: ClusterState) -> Node | Answer:
     node = state.node(name)
     if state.provider_error:
         reason = f"the nodes could not be listed: {sanitize(state.provider_error)}"
-        return refuse(reason, overridable=node is not None)
-    return node or refuse(f"node {sanitize(name)} no longer exists")
+        return Refusal(reason, Lift.WAIVER if node is not None else Lift.REPAIR)
+    return node or Refusal(f"node {sanitize(name)} no longer exists")
 
 
 def check_node_running(facts: Facts) -> Answers:
@@ -23,9 +23,9 @@ def check_node_running(facts: Facts) -> Answers:
     if isinstance(node, Answer):
         yield node
     elif node.run_state.has_ended:
-        yield refuse(f"{sanitize(node.name)} is not running{node_detail(node)}")
+        yield Refusal(f"{sanitize(node.name)} is not running{node_detail(node)}")
     else:
-        yield allow(describe_node(node))
+        yield Pass(describe_node(node))
 
 
 def check_node_stopped(facts: Facts) -> Answers:
@@ -34,9 +34,9 @@ def check_node_stopped(facts: Facts) -> Answers:
     if isinstance(node, Answer):
         yield node
     elif node.run_state.has_process:
-        yield refuse(f"{sanitize(node.name)} is already {node.run_state}{node_detail(node)}")
+        yield Refusal(f"{sanitize(node.name)} is already {node.run_state}{node_detail(node)}")
     else:
-        yield allow(describe_node(node))
+        yield Pass(describe_node(node))
 
 
 def check_node_not_back(facts: Facts) -> Answers:
@@ -50,6 +50,6 @@ def check_node_not_back(facts: Facts) -> Answers:
     row = facts.state.row_of_node(node.name)
     status = row.reading.answer if row is not None else None
     if node.run_state.has_process and status is not None and status.leader:
-        yield refuse(f"{sanitize(node.name)} is already running{node_detail(node)}")
+        yield Refusal(f"{sanitize(node.name)} is already running{node_detail(node)}")
     else:
-        yield allow(describe_node(node))
+        yield Pass(describe_node(node))

@@ -19,9 +19,9 @@ from etcdtui.ops.arguments.recovery import (
 )
 from etcdtui.ops.arguments.rolling import InstallVersion, RestartWithVersion, SwitchVersion
 from etcdtui.ops.arguments.settings import Reconfigure
-from etcdtui.ops.engine.answers import Veto
+from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.engine.plan import Plan, Step
-from etcdtui.ops.engine.preconditions import Answers, Facts
+from etcdtui.ops.engine.preconditions import Answers, Facts, optional
 from etcdtui.providers.base import Provider
 from etcdtui.providers.tools import Work
 from etcdtui.tasks import parallel, run_all
@@ -66,9 +66,9 @@ def check_plan_tools(plan: Plan, provider: Provider, state: ClusterState) -> Ans
     late = Unknown("no answer in time", has_failed=True)
     known, unread = split({name: missing.get(name, late) for name in work})
     if lacks := [f"{sanitize(name)} lacks {', '.join(tools)}" for name, tools in known.items() if tools]:
-        yield Veto("; ".join(lacks), "install what is missing, and try again")
+        yield Refusal("; ".join(lacks), hint="install what is missing, and try again")
     for name, unknown in unread.items():
-        yield unknown.about(f"the tools on {name}")
+        yield optional(unknown.about(f"the tools on {name}"))
 
 
 def _nodes(step: Step, provider: Provider, state: ClusterState) -> list[str]:

@@ -10,9 +10,9 @@ from etcdtui.model.notes import Note, Topic, effect, warning
 from etcdtui.model.text import name_list
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.arguments.cleanup import RemoveLeftovers
-from etcdtui.ops.engine.answers import Answer, refuse
+from etcdtui.ops.engine.answers import Answer, Lift, Refusal
 from etcdtui.ops.engine.plan import all_args
-from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
+from etcdtui.ops.engine.preconditions import Answers, Facts, Moment, optional
 from etcdtui.ops.shared.cleanup.removal import leftovers_of, selected_in
 from etcdtui.ops.shared.copies.notes import ArchiveNote, stored_note
 from etcdtui.ops.shared.copies.reading import CopyReader
@@ -47,7 +47,7 @@ def check_deletions(facts: Facts) -> Answers:
         found = _search(pod, facts)
         volumes[pod] = _compare_volume(pod, found, selected, facts)
         if found.unread and isinstance(volumes[pod].copy, Proof):
-            yield Unknown(f"the archives on the volume of {found.unread[0]}")
+            yield optional(Unknown(f"the archives on the volume of {found.unread[0]}"))
         if not selected:
             for leftover in found.leftovers:
                 if leftover.data_dir:
@@ -164,4 +164,4 @@ def _judge_archives(losses: Mapping[Leftover, _Loss | None], *, is_remote: bool)
     loss = next(iter(lossy))
     first = lossy[loss][0]
     advice = describe_fetching(first.node, first.data_dir, loss.writes, is_remote=is_remote)
-    yield refuse(f"{texts[0]}: {advice}", loses_data=True)
+    yield Refusal(f"{texts[0]}: {advice}", Lift.DATA_LOSS)

@@ -20,7 +20,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.access import ClientsKeepAccess
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.answers import Veto, refuse
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.engine.plan import Plan, with_guard
 from etcdtui.ops.engine.preconditions import Answers
@@ -145,14 +145,14 @@ def check_gateway(request: Request, changes: Changes) -> Answers:
         return
     for cluster in clusters:
         text = f"this would lock out Patroni ({sanitize(cluster.scope, 80)}), which uses etcd's HTTP API"
-        yield Veto(text, "leave enable-grpc-gateway on")
+        yield Refusal(text, hint="leave enable-grpc-gateway on")
 
 
 def check_access(lockouts: Sequence[Lockout], hint: str) -> Answers:
-    """Veto a certain lockout. A possible lockout can be waived."""
+    """Refusal a certain lockout. A possible lockout can be waived."""
     for client, obstacle in lockouts:
         if obstacle.is_certain:
-            yield Veto(f"this would lock out {client.label}: {obstacle.reason}", hint)
+            yield Refusal(f"this would lock out {client.label}: {obstacle.reason}", hint=hint)
             return
     if lockouts:
         yield from possible_lockout(_describe_possible(*lockouts[0]))
@@ -161,7 +161,7 @@ def check_access(lockouts: Sequence[Lockout], hint: str) -> Answers:
 def possible_lockout(reason: str) -> Answers:
     # The override may have been typed for another precondition, so the warning is shown with --yes too.
     yield warning(reason)
-    yield refuse(reason, overridable=True)
+    yield Refusal(reason, Lift.WAIVER)
 
 
 def _describe_possible(client: ApiClient, obstacle: Obstacle) -> str:

@@ -42,7 +42,7 @@ from etcdtui.ops.arguments.recovery import (
     EndOperation,
     UnarchiveData,
 )
-from etcdtui.ops.engine.answers import Answer, refuse
+from etcdtui.ops.engine.answers import Answer, Lift, Refusal
 from etcdtui.ops.engine.node_data import stored_data
 from etcdtui.ops.engine.plan import Mode, Step, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
@@ -115,9 +115,9 @@ def judge_discarded(copies: Iterable[Discarded]) -> Answers:
 
         if needs_consent:
             reason = f"{text}, which would be lost: {discarded.way_out}"
-            refusals.setdefault(discarded.way_out, refuse(reason, loses_data=True))
+            refusals.setdefault(discarded.way_out, Refusal(reason, Lift.DATA_LOSS))
         elif discarded.is_suspect:
-            yield refuse(f"{text}: {discarded.way_out}", overridable=True)
+            yield Refusal(f"{text}: {discarded.way_out}", Lift.WAIVER)
 
     yield from refusals.values()
 

@@ -12,7 +12,7 @@ from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.maintenance import Defragment, DisarmAlarm
 from etcdtui.ops.arguments.members import AddMember, RemoveMember
 from etcdtui.ops.arguments.nodes import KillNode, StartNode, StopNode
-from etcdtui.ops.engine.answers import allow, refuse
+from etcdtui.ops.engine.answers import Lift, Pass, Refusal
 from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
 
@@ -52,9 +52,9 @@ def check_no_corrupt_alarm(facts: Facts) -> Answers:
     reported = any("CORRUPT" in error for status in state.answers for error in status.errors)  # text of etcd
     if reported or any(alarm.kind == "CORRUPT" for alarm in state.alarms or ()):
         text = f"{name} disarms the CORRUPT alarm when it starts, although the data still differs"
-        yield refuse(f"{text}: find and remove the diverged member first", overridable=True)
+        yield Refusal(f"{text}: find and remove the diverged member first", Lift.WAIVER)
     else:
-        yield allow("no CORRUPT alarm is known that a start would hide")
+        yield Pass("no CORRUPT alarm is known that a start would hide")
 
 
 def check_has_member(facts: Facts) -> Answers:
@@ -68,7 +68,7 @@ def check_has_member(facts: Facts) -> Answers:
         if (row := state.row_of_node(start.node)) is not None and row.member is None:
             text = f"{sanitize(start.node)} has no member: {name} may discard its data"
             text += ", and found a second cluster unless it is set up to join this one"
-            yield refuse(text, overridable=True)
+            yield Refusal(text, Lift.WAIVER)
 
 
 def _outages(plan: Plan, state: ClusterState, name: Distribution) -> Iterator[Note]:

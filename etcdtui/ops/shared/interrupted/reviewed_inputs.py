@@ -21,7 +21,7 @@ from etcdtui.ops.arguments.recovery import CheckSnapshot, RestoreNode, SaveV2Key
 from etcdtui.ops.arguments.rolling import InstallVersion
 from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.engine.action import Action
-from etcdtui.ops.engine.answers import Veto
+from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.engine.plan import Mode, Plan, Step, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.resume import InterruptedPlan, way_back
@@ -206,7 +206,7 @@ def check_snapshot_unchanged(facts: Facts) -> Answers:
         replaced = _replaced_file(str(path))
         problem = replaced.problem if path.exists() else f"{sanitize(str(path), 300)} no longer exists"
         hint, command = way_back(interrupted, facts.state)
-        yield Veto(problem, replaced.advice(hint), command)
+        yield Refusal(problem, hint=replaced.advice(hint), command=command)
 
 
 def _may_read_snapshot(facts: Facts) -> bool:

@@ -13,7 +13,7 @@ from etcdtui.ops.arguments.maintenance import (
     SpaceReclaimed,
 )
 from etcdtui.ops.arguments.rolling import HealthyAgain
-from etcdtui.ops.engine.answers import allow, refuse
+from etcdtui.ops.engine.answers import Lift, Pass, Refusal
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.verifications import CheckResult, run_check, verification
 
@@ -34,12 +34,12 @@ def check_revision_exists(facts: Facts) -> Answers:
     now = max((status.revision for status in facts.state.answers), default=None)
 
     if now is None:
-        yield refuse("no member answers, so the revision is unknown")
+        yield Refusal("no member answers, so the revision is unknown")
     elif revision > now:
         text = f"revision {revision} does not exist yet, the current one is {now}"
-        yield refuse(f"{text}: etcd refuses it ({FUTURE_REVISION_ERROR})")
+        yield Refusal(f"{text}: etcd refuses it ({FUTURE_REVISION_ERROR})")
     else:
-        yield allow(f"revision {now} is the current one")
+        yield Pass(f"revision {now} is the current one")
 
 
 # -- defragmenting ---------------------------------------------------------------------------
@@ -59,19 +59,19 @@ def check_can_defragment(facts: Facts) -> Answers:
     name = sanitize(state.label(member))
 
     if row is None or not row.reading.answered or row.reading.status is None:
-        yield refuse(f"{name} does not answer: it cannot be defragmented")
+        yield Refusal(f"{name} does not answer: it cannot be defragmented")
     elif not row.is_voter:
-        yield refuse(f"{name} is a learner, which etcd cannot defragment")
+        yield Refusal(f"{name} is a learner, which etcd cannot defragment")
     elif len(state.voters) == 1:
         text = f"{name} is the only voter: no reads or writes while its database is rewritten"
-        yield refuse(f"{text}, {about(space_of(row.reading.status))}", overridable=True)
+        yield Refusal(f"{text}, {about(space_of(row.reading.status))}", Lift.WAIVER)
     elif state.leader_id != member:
         others = "the other members keep the quorum" if state.server else "the others keep serving"
-        yield allow(f"{name} is not the leader: {others}")
+        yield Pass(f"{name} is not the leader: {others}")
     elif (target := transferee(state)) is None:
-        yield refuse(f"{name} is the leader and no other voter can take over", overridable=True)
+        yield Refusal(f"{name} is the leader and no other voter can take over", Lift.WAIVER)
     else:
-        yield allow(f"{name} is the leader: leadership is transferred to {sanitize(target.name)} first")
+        yield Pass(f"{name} is the leader: leadership is transferred to {sanitize(target.name)} first")
 
 
 def about(space: Space) -> str:
@@ -113,20 +113,20 @@ def check_alarm_cause_resolved(facts: Facts) -> Answers:
     """Check that an alarm's cause is resolved. Only NOSPACE can be checked."""
     args = facts.arguments(AlarmCauseResolved)
     if args.kind != "NOSPACE":
-        yield allow()
+        yield Pass()
         return
 
     usage = spaces(facts.state, args.quota)
     for row, space in usage:
         if space.quota and space.size * 100 >= space.quota * QUOTA_FULL_PERCENT:
             text = f"{sanitize(row.name)} uses {si_bytes(space.size)} of its quota of {si_bytes(space.quota)}"
-            yield refuse(f"{text}: etcd raises the alarm again with the next write", overridable=True)
+            yield Refusal(f"{text}: etcd raises the alarm again with the next write", Lift.WAIVER)
             return
 
     if any(not space.quota for _, space in usage):
-        yield allow("the quota is unknown: etcd before 3.6 does not report it")
+        yield Pass("the quota is unknown: etcd before 3.6 does not report it")
     else:
-        yield allow("every database is below its quota")
+        yield Pass("every database is below its quota")
 
 
 @verification(AlarmGone)

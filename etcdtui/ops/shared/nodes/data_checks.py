@@ -18,7 +18,7 @@ from etcdtui.model.state.quorum import is_responding, quorum_of
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import ABSENT, PRESENT, Presence, Unknown, attempt, split
 from etcdtui.ops.arguments.nodes import DataIsOlder
-from etcdtui.ops.engine.answers import Veto
+from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.engine.node_data import read_data, unread_warning
 from etcdtui.ops.engine.plan import Check, checks
 from etcdtui.ops.engine.records.last_seen import LastSeen, last_seen
@@ -58,25 +58,28 @@ def maybe_intact(provider: Provider, names: Iterable[str]) -> tuple[str, ...]:
     return tuple(name for name in names if _usable_data(provider.inspector.inspect_data, name) is not ABSENT)
 
 
-def unmounted(provider: Provider, names: Sequence[str]) -> dict[str, Veto]:
+def unmounted(provider: Provider, names: Sequence[str]) -> dict[str, Refusal]:
     """Return a veto for each node whose data disk is not mounted, or may not be."""
 
-    def refusal(name: str) -> Veto | None:
+    def refusal(name: str) -> Refusal | None:
         try:
             return _missing_mount(provider, name)
         except (ProviderError, OutcomeUnknown) as error:
-            return Veto(f"the mounts of {sanitize(name)} are unknown: {error.message}", CHECK_DISK)
+            return Refusal(f"the mounts of {sanitize(name)} are unknown: {error.message}", hint=CHECK_DISK)
 
     return {
         name: reason for name, reason in zip(names, parallel("data", refusal, names), strict=True) if reason
     }
 
 
-def _missing_mount(provider: Provider, name: str) -> Veto | None:
+def _missing_mount(provider: Provider, name: str) -> Refusal | None:
     mounts = (
         provider.inspector.node_storage(name).missing() if provider.inspector.node_storage is not None else ()
     )
-    return Veto(*refuse_missing(name, mounts)) if mounts else None
+    if not mounts:
+        return None
+    reason, hint = refuse_missing(name, mounts)
+    return Refusal(reason, hint=hint)
 
 
 @dataclass(frozen=True, slots=True)
@@ -145,7 +148,7 @@ def check_start(provider: Provider, state: ClusterState, name: str) -> StartChec
     except OutcomeUnknown as error:
         # A read has changed nothing.
         raise NodeError(error.message, CHECK_DISK) from None
-    return StartCheck(name, check.held, refusal.message, refusal.hint) if refusal else check
+    return StartCheck(name, check.held, refusal.reason, refusal.hint) if refusal else check
 
 
 def _check_data(provider: Provider, state: ClusterState, name: str) -> StartCheck:

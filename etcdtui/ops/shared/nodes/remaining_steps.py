@@ -11,7 +11,7 @@ from etcdtui.ops.arguments.nodes import QuorumAfterLoss, StopAll, StopNode
 from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.recovery import NoQuorum, QuorumLost, SalvageNeeded
 from etcdtui.ops.arguments.settings import Reconfigure
-from etcdtui.ops.engine.answers import refuse
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.cancelling import stopped_nodes
 from etcdtui.ops.engine.plan import Plan, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
@@ -78,7 +78,7 @@ def check_election(facts: Facts) -> Answers:
     if gap := find_gap(facts.reader(voter_data), quorum_to_elect(state)):
         way = Command("start-all" if gap.can_lead else "recover-quorum")
         text = f"a leader that lacks acknowledged writes could be elected: {gap.sentence()}; use {way}"
-        yield refuse(text, loses_data=True)
+        yield Refusal(text, Lift.DATA_LOSS)
 
 
 def check_quorum_returns(facts: Facts) -> Answers:
@@ -95,7 +95,7 @@ def check_quorum_returns(facts: Facts) -> Answers:
     )
     if stopped and may_vote < quorum_to_elect(state):
         text = f"the membership cannot change without a quorum: start {name_list(stopped)} first"
-        yield refuse(f"{text}, with {Command('start-all')}", final=True)
+        yield Refusal(f"{text}, with {Command('start-all')}", Lift.NEW_PLAN)
 
 
 def check_starts(facts: Facts) -> Answers:
@@ -104,7 +104,7 @@ def check_starts(facts: Facts) -> Answers:
         return
 
     for problem in changed_starts(facts.plan, facts.steps, facts.provider):
-        yield refuse(f"{problem}: {start_advice(has_begun=facts.index > 0)}")
+        yield Refusal(f"{problem}: {start_advice(has_begun=facts.index > 0)}")
 
 
 def check_expectations(facts: Facts) -> Answers:
@@ -121,7 +121,7 @@ def check_expectations(facts: Facts) -> Answers:
     if facts.plan.undoes and facts.plan.changed_since and facts.moment is not Moment.STEP:
         changes = "; ".join(facts.plan.changed_since)
         text = f"the cluster has changed since the undo was interrupted ({changes})"
-        yield refuse(f"{text}: {advice}", overridable=True)
+        yield Refusal(f"{text}: {advice}", Lift.WAIVER)
 
     for step in facts.steps:
         for difference in differences(step, facts.state, facts.provider):

@@ -1,19 +1,18 @@
 """The precondition that a remembered command still starts the etcd that ran last."""
 
 import time
-from collections.abc import Iterator
 from functools import partial
 
 from etcdtui.model.cluster import Node
-from etcdtui.model.notes import Topic, effect
+from etcdtui.model.notes import Note, Topic, effect
 from etcdtui.model.text import duration, name_list, sanitize
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.arguments.recovery import RestoreNode
-from etcdtui.ops.engine.answers import Answer, refuse
+from etcdtui.ops.engine.answers import Answer, Lift, Refusal
 from etcdtui.ops.engine.node_data import stored_data
-from etcdtui.ops.engine.preconditions import Answers, Facts
+from etcdtui.ops.engine.preconditions import Answers, Facts, optional
 from etcdtui.ops.shared.copies.logs import has_same_log
 from etcdtui.ops.shared.nodes.proposed import proposals
 from etcdtui.providers.offline.data_dir import StoredData
@@ -59,7 +58,7 @@ def check_secrets(facts: Facts) -> Answers:
             text = f"{node.name} would start without {sanitize(', '.join(missing), 300)}"
             advice = "To keep them, start etcd on its host yourself"
             reason = f"{text}: secret values are not remembered. {advice}"
-            yield refuse(reason, overridable=True, subjects=[node.name])
+            yield Refusal(reason, Lift.WAIVER, subjects=(node.name,))
 
 
 def _age(node: Node) -> str:
@@ -70,12 +69,12 @@ def _age(node: Node) -> str:
     return f"{duration(60 * minutes).removesuffix('00s')} ago" if minutes > 0 else "under a minute ago"
 
 
-def _unsearched(node: Node, why: Unknown) -> Answer | Unknown:
+def _unsearched(node: Node, why: Unknown) -> Answer | Note:
     unknown = why.about(f"whether {node.name} has newer data than its remembered command uses")
-    return refuse(f"not checked: {unknown.reason}", loses_data=True) if why.has_failed else unknown
+    return Refusal(f"not checked: {unknown.reason}", Lift.DATA_LOSS) if why.has_failed else optional(unknown)
 
 
-def _contradictions(facts: Facts, node: Node, found: LaterRuns) -> Iterator[Answer | Unknown]:
+def _contradictions(facts: Facts, node: Node, found: LaterRuns) -> Answers:
     is_found = node.name in proposals(facts.provider, facts.steps)
     command = "command" if is_found else "remembered command"
     advice = (
@@ -89,12 +88,12 @@ def _contradictions(facts: Facts, node: Node, found: LaterRuns) -> Iterator[Answ
         text = f"{node.name} has newer data in {newer[0].path} than its {command} uses ({own.path})"
         other = Option("data_dir", command="start")
         reason = f"{text}: {f'choose it with {other}' if is_found else advice}"
-        yield refuse(reason, loses_data=True, subjects=[node.name])
+        yield Refusal(reason, Lift.DATA_LOSS, subjects=(node.name,))
         return
 
     if found.changed_settings:
         text = f"{node.name} last ran with {found.changed_settings[0]}, unlike its {command}"
-        yield refuse(f"{text}: {advice}", overridable=True, subjects=[node.name])
+        yield Refusal(f"{text}: {advice}", Lift.WAIVER, subjects=(node.name,))
 
 
 def _is_newer(other: StoredData, own: StoredData, node: Node) -> bool:

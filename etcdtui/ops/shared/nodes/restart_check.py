@@ -21,9 +21,9 @@ from etcdtui.ops.arguments.nodes import StartNode, StopNode
 from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
 from etcdtui.ops.arguments.settings import Reconfigure, Restart
-from etcdtui.ops.engine.answers import Veto
+from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.engine.plan import all_args
-from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
+from etcdtui.ops.engine.preconditions import Answers, Facts, Moment, optional
 from etcdtui.ops.shared.nodes.startable import check_startable
 from etcdtui.providers.base import Provider
 from etcdtui.providers.settings.facts import read_facts
@@ -52,7 +52,7 @@ def check_restart(
     *,
     changes_version: bool = False,
     changed: Changes | None = None,
-) -> tuple[Note | Unknown | Veto, ...]:
+) -> tuple[Note | Unknown | Refusal, ...]:
     """Return notes on the passed checks, and on the checks that could not run.
 
     Returns only a veto if a node would not start, or would be cut off from its peers or clients. Open
@@ -93,10 +93,12 @@ def check_restart(
             raise UsageError("; ".join(reasons[:MAX_REASONS]), "nothing was changed")
     if reasons:
         more = f" (and {len(reasons) - MAX_REASONS} more)" if len(reasons) > MAX_REASONS else ""
-        veto = Veto(
-            f"{sanitize(name_list(names), 200)} would not rejoin after a restart: "
-            f"{'; '.join(reasons[:MAX_REASONS])}{more}",
-            "fix that first; nothing was restarted",
+        veto = Refusal(
+            (
+                f"{sanitize(name_list(names), 200)} would not rejoin after a restart: "
+                f"{'; '.join(reasons[:MAX_REASONS])}{more}"
+            ),
+            hint="fix that first; nothing was restarted",
         )
         return (veto,)
     if _may_try.get() and (vetoes := tuple(check_startable(provider, state, rows, changed or ()))):
@@ -164,7 +166,8 @@ def check_restarts(facts: Facts) -> Answers:
         notes = check_restart(
             facts.provider, facts.state, sorted(nodes), changes_version=changes_version, changed=changed
         )
-    yield from notes
+    for note in notes:
+        yield optional(note) if isinstance(note, Unknown) else note
 
 
 def _is_needed(fact: CertificateFact, restarted: set[str], peers: set[str], members: int) -> bool:

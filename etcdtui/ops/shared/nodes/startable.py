@@ -7,7 +7,7 @@ from functools import partial
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
 from etcdtui.model.text import sanitize
-from etcdtui.ops.engine.answers import Veto
+from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.shared.nodes.data_checks import check_start
 from etcdtui.providers.base import Provider
 from etcdtui.providers.moment import end_moment
@@ -20,7 +20,7 @@ _READS = 3
 
 def check_startable(
     provider: Provider, state: ClusterState, rows: Iterable[EndpointRow], changed: Collection[str] = ()
-) -> Iterator[Veto]:
+) -> Iterator[Refusal]:
     """Refuse if the start of a serving member would be refused. Raises ProviderError.
 
     Args:
@@ -33,9 +33,10 @@ def check_startable(
         names, parallel("data", partial(_lasting_problem, provider, state), names), strict=True
     ):
         if problem:
-            yield Veto(
+            yield Refusal(
                 f"{sanitize(name)} would not start again: {problem}",
-                "nothing was stopped; save a snapshot while it responds, then fix that or replace the member",
+                hint="nothing was stopped; save a snapshot while it responds, "
+                "then fix that or replace the member",
             )
 
 

@@ -10,7 +10,7 @@ from etcdtui.ops.arguments.recovery import (
     QuorumLost,
     ServesAlone,
 )
-from etcdtui.ops.engine.answers import Answer, allow, refuse
+from etcdtui.ops.engine.answers import Answer, Lift, Pass, Refusal
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.verifications import CheckResult, undone_stop, verification
 
@@ -78,36 +78,34 @@ def check_quorum_lost(facts: Facts) -> Answers:
 def _quorum_lost(args: QuorumLost, state: ClusterState) -> Answer:
     status = quorum_status(state)
     if state.data_loss is not None and state.data_loss.keeper:
-        return refuse(
-            "the recovery replaces the cluster that the other members have formed", overridable=True
-        )
+        return Refusal("the recovery replaces the cluster that the other members have formed", Lift.WAIVER)
 
     if not state.members_known:
         text = "the member list is unknown, so a lost quorum cannot be confirmed"
         if state.members_error:
             text += f": {sanitize(state.members_error, 200)}"
-        return refuse(text, overridable=True)
+        return Refusal(text, Lift.WAIVER)
     if status.has_quorum:
-        return refuse(f"the cluster has its quorum ({status.sentence()}): replace the failed members instead")
+        return Refusal(
+            f"the cluster has its quorum ({status.sentence()}): replace the failed members instead"
+        )
 
     answering = sum(row.reading.answered for row in state.voters)
     if answering >= status.quorum:
-        return refuse(
-            f"{answering} of {status.voters} voters answer: wait for their election", overridable=True
-        )
+        return Refusal(f"{answering} of {status.voters} voters answer: wait for their election", Lift.WAIVER)
 
     silent = [row for row in state.voters if not row.reading.answered and may_return(row)]
     silent = [row for row in silent if row.node is None or row.node.name not in args.old]
     startable = [row for row in silent if row.node and row.node.run_state is not RunState.UNKNOWN]
     if answering + len(startable) >= quorum_of(status.voters):
         names = ", ".join(sanitize(row.name) for row in startable)
-        return refuse(
-            f"starting {names} may restore the quorum without data loss: try that first", overridable=True
+        return Refusal(
+            f"starting {names} may restore the quorum without data loss: try that first", Lift.WAIVER
         )
 
     if answering + len(silent) >= status.quorum:
         names = ", ".join(sanitize(row.name) for row in silent if row not in startable)
         text = f"the data of {names} could not be checked, and may restore the quorum without data loss"
-        return refuse(f"{text}: recover only if it is lost for good", overridable=True)
+        return Refusal(f"{text}: recover only if it is lost for good", Lift.WAIVER)
 
-    return allow(f"{status.sentence()}, and too few nodes are left to bring it back")
+    return Pass(f"{status.sentence()}, and too few nodes are left to bring it back")

@@ -8,8 +8,9 @@ from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.unknown import Unknown, attempt, split
 from etcdtui.ops.arguments.nodes import HasDiskSpace
 from etcdtui.ops.arguments.recovery import CheckSnapshot, StageBesidePods, StageRestore
+from etcdtui.ops.engine.answers import Lift
 from etcdtui.ops.engine.plan import all_args
-from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
+from etcdtui.ops.engine.preconditions import Answers, Facts, Moment, optional
 from etcdtui.ops.shared.checks.disk_space import no_space
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import data_of
@@ -65,8 +66,11 @@ def check_restore_space(facts: Facts) -> Answers:
         nodes = [stage.node] if stage.node else list(stage.initial_cluster)
         lacks = missing_space(facts.provider, nodes, sizes[stage.snapshot])
         if isinstance(lacks, Unknown):
-            yield lacks.about("the free disk space")
+            yield optional(lacks.about("the free disk space"))
         elif lacks:
             # A live restore is always overridden, and that must not cover a disk that has filled up since.
             was_shown = any(refusal.check.is_a(HasDiskSpace) for refusal in facts.plan.refusals)
-            yield replace(no_space(lacks), overridable=facts.moment is Moment.REVIEW or was_shown)
+            yield replace(
+                no_space(lacks),
+                lift=Lift.WAIVER if facts.moment is Moment.REVIEW or was_shown else Lift.REPAIR,
+            )

@@ -26,7 +26,7 @@ from etcdtui.ops.arguments.rolling import (
     Transfer,
     VersionSwitched,
 )
-from etcdtui.ops.engine.answers import Answer, allow, refuse
+from etcdtui.ops.engine.answers import Answer, Lift, Pass, Refusal
 from etcdtui.ops.engine.node_text import describe_node, node_detail
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.verifications import CheckResult, running_voters, verification
@@ -62,15 +62,15 @@ def check_can_lead(facts: Facts) -> Answers:
     name = sanitize(state.label(args.target))
 
     if leads(args, state):
-        yield allow(f"{sanitize(state.label(state.leader_id))} leads already")
+        yield Pass(f"{sanitize(state.label(state.leader_id))} leads already")
     elif row is None or not is_healthy_voter(state, row):
-        yield refuse(f"{name} is not a healthy voter and cannot lead")
+        yield Refusal(f"{name} is not a healthy voter and cannot lead")
     elif leader is None or not leader.reading.answered:
-        yield refuse("the leader does not answer, and only it can transfer leadership")
+        yield Refusal("the leader does not answer, and only it can transfer leadership")
     elif (behind := raft_lag(row, leader)) > TRANSFER_LAG:
-        yield refuse(f"{name} is {behind} raft entries behind the leader", overridable=True)
+        yield Refusal(f"{name} is {behind} raft entries behind the leader", Lift.WAIVER)
     else:
-        yield allow(f"{name} is a healthy voter and up to date")
+        yield Pass(f"{name} is a healthy voter and up to date")
 
 
 # -- releases ------------------------------------------------------------------------------
@@ -125,13 +125,13 @@ def check_others_healthy(facts: Facts) -> Answers:
     state = facts.state
     apart = set(facts.arguments(OthersHealthy).apart)
     if not state.members_known:
-        yield refuse("the member list is unknown, so the members' health cannot be checked", overridable=True)
+        yield Refusal("the member list is unknown, so the members' health cannot be checked", Lift.WAIVER)
     elif unhealthy := unhealthy_members(state, apart):
         members = (row.key for row in _unhealthy_rows(state, apart))
         text = f"not all members are healthy: {', '.join(unhealthy)}"
-        yield refuse(text, overridable=True, subjects=members)
+        yield Refusal(text, Lift.WAIVER, subjects=tuple(members))
     else:
-        yield allow(f"all other members are healthy: {quorum_status(state).sentence()}")
+        yield Pass(f"all other members are healthy: {quorum_status(state).sentence()}")
 
 
 @verification(HealthyAgain)
@@ -298,11 +298,11 @@ def check_can_switch_back(facts: Facts) -> Answers:
     is_raised = any(version is not None and version.minor > wanted.minor for version in stored)
 
     if low is None or (silent and not is_raised) or low.minor <= wanted.minor:
-        yield allow(f"the cluster still accepts members with etcd {sanitize(args.version)}")
+        yield Pass(f"the cluster still accepts members with etcd {sanitize(args.version)}")
     elif enabled is not None and enabled.minor == wanted.minor:
-        yield allow(f"a downgrade to etcd {wanted.minor} is enabled")
+        yield Pass(f"a downgrade to etcd {wanted.minor} is enabled")
     else:
-        yield refuse(
+        yield Refusal(
             f"every member runs etcd {low.minor}, so the cluster no longer accepts {sanitize(args.version)}: "
             "finish the upgrade, or restore a snapshot into a new cluster"
         )
@@ -315,7 +315,8 @@ def _version(args: CanUpgrade | CanDowngrade | CanSwitchBack) -> Version:
 def _evaluated(gates: tuple[Gate, ...]) -> Answer:
     closed = [gate for gate in gates if not gate.ok]
     if closed:
-        return refuse(
-            "; ".join(gate.text for gate in closed), overridable=not any(gate.hard for gate in closed)
+        return Refusal(
+            "; ".join(gate.text for gate in closed),
+            Lift.WAIVER if not any(gate.hard for gate in closed) else Lift.REPAIR,
         )
-    return allow("; ".join(gate.text for gate in gates))
+    return Pass("; ".join(gate.text for gate in gates))

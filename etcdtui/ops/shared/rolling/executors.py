@@ -28,7 +28,7 @@ from etcdtui.ops.arguments.rolling import (
     SwitchVersion,
     ValidateDowngrade,
 )
-from etcdtui.ops.engine.answers import Veto
+from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.engine.executors import (
     CALL_TIMEOUT,
     Context,
@@ -114,7 +114,7 @@ def _upgrade_with_command(args: RestartWithVersion, context: Context) -> StepRes
         return replace(installed, text=f"{installed.text}, which is running already")
     # The command may have changed the settings, and another member may have failed while it ran.
     for answer in check_restart(context.provider, context.settled(fresh=True), [node]):
-        if isinstance(answer, Veto):
+        if isinstance(answer, Refusal):
             raise answer.as_error()
     if not is_overridden and not wait_until(keeps_quorum, CALL_TIMEOUT, 0.5):
         reason = quorum_after_loss(quorum, context.state()).reason

@@ -11,7 +11,7 @@ from etcdtui.model.releases.versions import Version, parse_version
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.answers import refuse
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.rolling.options import VersionOptions
@@ -110,7 +110,7 @@ def check_shared_binary(facts: Facts) -> Answers:
                 "upgrade it first" if runs < target else "if you override this, downgrade it right afterwards"
             )
             reason = f"{text} and runs etcd {runs}, so it cannot restart with {target}; {way}"
-            yield refuse(reason, overridable=True)
+            yield Refusal(reason, Lift.WAIVER)
 
 
 def _other_users(request: Request, steps: Iterable[Step]) -> dict[tuple[str, Version | None], list[str]]:

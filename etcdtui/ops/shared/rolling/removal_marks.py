@@ -9,9 +9,9 @@ from etcdtui.model.releases.upgrade import lowest
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
-from etcdtui.ops.engine.answers import refuse
+from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.engine.node_data import read_data
-from etcdtui.ops.engine.preconditions import Answers, Facts
+from etcdtui.ops.engine.preconditions import Answers, Facts, optional
 from etcdtui.ops.shared.rolling.version_change import target_version
 from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.suggestions import Command
@@ -30,21 +30,23 @@ def check_removal_marks(facts: Facts) -> Answers:
     if inspector.inspect_data is None:
         return
     if inspector.needs_helper_pod:
-        yield Unknown("the member list in the pods' databases, which matters if etcd 3.4 created them")
+        yield optional(
+            Unknown("the member list in the pods' databases, which matters if etcd 3.4 created them")
+        )
         return
 
     nodes = [step.node for step in facts.steps if step.is_a(SwitchVersion, RestartWithVersion)]
     affected = []
     for node, data in read_data(facts.provider, nodes).items():
         if isinstance(data, Unknown):
-            yield data.about(f"the member list in the database of {node}")
+            yield optional(data.about(f"the member list in the database of {node}"))
         elif _marks_current_member(data, facts.state):
             affected.append(sanitize(node))
 
     if affected:
         problem = f"the data of {name_list(affected)} marks current members as removed"
         advice = f"stop the clients, and clear the marks with {Command('snapshot save')} and a restore"
-        yield refuse(f"{problem}, so etcd 3.6 would evict them: {advice}")
+        yield Refusal(f"{problem}, so etcd 3.6 would evict them: {advice}")
 
 
 def _marks_current_member(data: StoredData, state: ClusterState) -> bool:

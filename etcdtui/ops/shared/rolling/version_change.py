@@ -25,7 +25,7 @@ from etcdtui.ops.arguments.rolling import (
     SwitchVersion,
 )
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.answers import Veto, refuse
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.providers.capabilities import settings_of
@@ -58,7 +58,7 @@ def check_version_change(facts: Facts) -> Answers:
     )
     if not has_gates:
         for gate in storage_gates(facts.state):
-            yield refuse(gate.text, overridable=True)
+            yield Refusal(gate.text, Lift.WAIVER)
 
 
 def _check_settings(target: Version, given: NodeSettings) -> Answers:
@@ -68,9 +68,9 @@ def _check_settings(target: Version, given: NodeSettings) -> Answers:
     """
     to = target.minor
     if text := _by_nodes({name: refused(settings, target) for name, settings in given.items()}):
-        yield Veto(
+        yield Refusal(
             f"etcd {to} does not start with these settings: {text}",
-            "remove or rename them, and restart the nodes first",
+            hint="remove or rename them, and restart the nodes first",
         )
     if text := _by_nodes({name: ignored(settings, target) for name, settings in given.items()}):
         yield warning(f"etcd {to} ignores settings of {text}")
@@ -81,9 +81,9 @@ def _check_set_once(state: ClusterState, target: Version, given: NodeSettings) -
     if target < REJECTS_TWICE_SINCE or not has_older_than(state, REJECTS_TWICE_SINCE):
         return
     if text := _by_nodes({name: set_twice(settings) for name, settings in given.items()}):
-        yield Veto(
+        yield Refusal(
             f"etcd {target.minor} does not start with a flag that is also set as a variable: {text}",
-            "remove these flags first, and keep their values in the ETCD_ variables",
+            hint="remove these flags first, and keep their values in the ETCD_ variables",
         )
 
 
@@ -104,9 +104,9 @@ def _check_crls(request: Request, target: Version) -> Answers:
                 if name.endswith("crl-file") and b"-----BEGIN" in file.pem
             )
     if text := _by_nodes(in_pem):
-        yield Veto(
+        yield Refusal(
             f"etcd {target.minor} rejects all clients or peers if their CRL is in PEM format: {text}",
-            "convert the file with `openssl crl -outform DER` first; the running etcd reads DER too",
+            hint="convert the file with `openssl crl -outform DER` first; the running etcd reads DER too",
         )
 
 
@@ -132,9 +132,10 @@ def _check_compatible(state: ClusterState, target: Version, given: NodeSettings)
     # some nodes already have the setting, the upgrade did finish and this is a partial downgrade.
     if without and (low.minor > target.minor or len(without) < len(given)):
         variable = variable_of(DOWNGRADE_COMPAT_FLAG)
-        yield Veto(
+        yield Refusal(
             f"etcd {target} does not start on data of 3.5 without {variable}=true: {', '.join(without)}",
-            f"set the variable, or {DOWNGRADE_COMPAT_FLAG}: true in the configuration file; 3.5 ignores both",
+            hint=f"set the variable, or {DOWNGRADE_COMPAT_FLAG}: true in the configuration file; "
+            "3.5 ignores both",
         )
 
 

@@ -12,7 +12,7 @@ from etcdtui.ops.arguments.members import PromoteMember
 from etcdtui.ops.arguments.nodes import StartAll, StartNode, StopAll, StopNode
 from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
 from etcdtui.ops.arguments.settings import Reconfigure
-from etcdtui.ops.engine.answers import refuse
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.plan import Plan, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
@@ -143,7 +143,7 @@ def check_not_reverted(facts: Facts) -> Answers:
     if parts is None or is_exempt or facts.moment is Moment.REVIEW:
         return
     if reason := parts.owner.reverted_reason():
-        yield refuse(f"{reason}: pause it, follow {Command('diagnose')}, and make a new plan", final=True)
+        yield Refusal(f"{reason}: pause it, follow {Command('diagnose')}, and make a new plan", Lift.NEW_PLAN)
 
 
 def check_owner_paused(facts: Facts) -> Answers:
@@ -158,4 +158,4 @@ def check_owner_paused(facts: Facts) -> Answers:
     for manager in parts.owner.managers(with_policy=True):
         text, is_dangerous = _risk(manager, changes)
         if is_dangerous and not manager.advice:
-            yield refuse(text, overridable=True)
+            yield Refusal(text, Lift.WAIVER)

@@ -9,9 +9,9 @@ from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.nodes import KillNode, RestartNode, StopAll, StopNode
 from etcdtui.ops.arguments.recovery import EndOperation
 from etcdtui.ops.arguments.rolling import RestartWithVersion
-from etcdtui.ops.engine.answers import Veto, refuse
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.plan import Step, all_args
-from etcdtui.ops.engine.preconditions import Answers, Facts
+from etcdtui.ops.engine.preconditions import Answers, Facts, optional
 from etcdtui.ops.shared.checks.archived_data import unfinished_rebuild
 from etcdtui.ops.shared.clients.dependent_plans import retires_node
 from etcdtui.providers.parts.orchestration import Orchestration
@@ -41,15 +41,15 @@ def check_pods_return(facts: Facts) -> Answers:
         missing = parts.pods.missing_objects([*names, *stopped]) if pods else ()
         for verb, problem in (*(("create", r) for r in refusals), *(("start", m) for m in missing)):
             if isinstance(problem, Unknown):
-                yield problem.about(f"whether Kubernetes would {verb} {pods} again")
+                yield optional(problem.about(f"whether Kubernetes would {verb} {pods} again"))
                 continue
             text = sanitize(f"Kubernetes would not {verb} {pods} again: {problem.reason}", 700)
             # The operator may want pods stopped although they cannot start.
             if problem.is_certain and plan.has(Trait.STARTS | Trait.RESTARTS):
-                yield Veto(text, f"nothing was stopped; {problem.remedy} first")
+                yield Refusal(text, hint=f"nothing was stopped; {problem.remedy} first")
             reasons.append(text)
     for reason in reasons:
-        yield refuse(reason, overridable=True)
+        yield Refusal(reason, Lift.WAIVER)
 
 
 def check_hold_can_end(facts: Facts) -> Answers:

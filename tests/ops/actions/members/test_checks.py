@@ -96,7 +96,7 @@ LEARNER = seen(3, learner="answers")
         (Check("quorum-if-cut-off", {"member": 9}), LEARNER, True, False,
          "quorum does not depend on this member"),
         (Check("quorum-if-cut-off", {"member": 2}), seen(2), False, True, "if its peers cannot reach n2"),
-        (Check("quorum-if-cut-off", {"member": 2}), seen(3), True, True, "if its peers cannot reach n2"),
+        (Check("quorum-if-cut-off", {"member": 2}), seen(3), True, False, "if its peers cannot reach n2"),
         (Check("quorum-if-cut-off", {"member": 2}), OLD_LIST, False, True, "quorum unknown"),
         (Check("holds-no-vote", ref(7)), seen(3), True, False, "n7 is no longer a member"),
         (Check("holds-no-vote", ref(7)), OLD_LIST, False, True, "the member list is outdated: no answer"),

@@ -11,7 +11,7 @@ from etcdtui.ops.actions import rolling as actions
 from etcdtui.ops.actions.settings import new_settings as settings_checks
 from etcdtui.ops.actions.settings import v2_default
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.answers import Veto
+from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.shared.rolling import version_change
 from etcdtui.providers.settings.node_config import without_tolerated
 from tests.ops.actions.rolling.planning import ReleasesProvider, versions
@@ -64,7 +64,7 @@ def test_settings_know_that_v2_is_on_by_default(monkeypatch):
     monkeypatch.setattr(settings_checks, "existing_keys", lambda _request: KEYS)
     assert not turn_off("3.4.45")
     (veto,) = turn_off("3.3.11")
-    assert isinstance(veto, Veto) and "/network/config" in veto.message
+    assert isinstance(veto, Refusal) and "/network/config" in veto.reason
 
 
 def test_flag_with_its_variable_is_refused_only_for_3_4():

@@ -9,7 +9,7 @@ from etcdtui.model.cluster import Alarm
 from etcdtui.model.notes import warning
 from etcdtui.model.state.dependents import Dependent, Readiness
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
-from etcdtui.ops.engine.review import leading_warnings
+from etcdtui.ops.engine.review import warnings_of
 from etcdtui.ops.engine.safety import closing
 from etcdtui.ops.shared.clients.dependent_plans import with_dependents
 from tests.ops.engine.timing import planned
@@ -131,7 +131,7 @@ def test_client_that_stays_broken_is_named_and_changes_the_exit_code(cluster):
 def test_client_of_a_stopped_member_is_announced_and_later_named_with_its_start(cluster):
     with_servers(cluster, lambda _: False)
     plan = with_dependents(planned(cluster, "stop-node"), cluster, cluster.state())
-    assert leading_warnings(plan) == [warning("api on n2 has no other etcd endpoint and stops working")]
+    assert warnings_of(plan) == [warning("api on n2 has no other etcd endpoint and stops working")]
     assert run(plan, cluster).exit_code == 0
     result = changing(cluster)
     assert result.exit_code == 0 and "`etcdtui start n2`" in result.remaining[0].fix.sentence()

@@ -8,7 +8,7 @@ from etcdtui.errors import GuardRefused, ProviderError
 from etcdtui.model.cluster import Node
 from etcdtui.ops.arguments.nodes import StartAll, StopNode
 from etcdtui.ops.arguments.recovery import ArchiveData
-from etcdtui.ops.engine.answers import Veto
+from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.shared.checks.tools import check_plan_tools
 from etcdtui.providers.tools import Work
@@ -35,7 +35,7 @@ def check(*steps):
     provider = WithoutDd()
     plan = SimpleNamespace(steps=[Step.of(args, "", "") for args in steps])
     for answer in check_plan_tools(plan, provider, STATE):
-        if isinstance(answer, Veto):
+        if isinstance(answer, Refusal) and not answer.overridable:
             raise answer.as_error()
     return provider.asked
 

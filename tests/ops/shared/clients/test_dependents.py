@@ -11,7 +11,7 @@ from etcdtui.model.state.dependents import Dependent, Readiness
 from etcdtui.ops.arguments.cluster import ResetDependents, WaitForDependents
 from etcdtui.ops.engine.executors import cancellable_by, execute
 from etcdtui.ops.engine.plan import Check, Plan, Step
-from etcdtui.ops.engine.review import leading_warnings
+from etcdtui.ops.engine.review import warnings_of
 from etcdtui.ops.shared.clients import dependents
 from etcdtui.ops.shared.clients.dependent_plans import with_dependents
 from etcdtui.providers.operation import Operation
@@ -124,9 +124,7 @@ def test_resumed_plan_gets_the_missing_steps(done, rest, expected):
 @pytest.mark.parametrize(("node", "warnings"), [("n1", 1), ("n2", 0)])
 def test_interrupting_the_last_ready_dependent_is_a_leading_warning(node, warnings):
     provider = Provider(lambda name: READY if name == "n1" else CRASHED)
-    assert (
-        len(leading_warnings(with_dependents(plan_of(f"node.stop {node}"), provider, simple()))) == warnings
-    )
+    assert len(warnings_of(with_dependents(plan_of(f"node.stop {node}"), provider, simple()))) == warnings
 
 
 def test_restart_that_etcdtui_cannot_do_is_left_to_the_operator():

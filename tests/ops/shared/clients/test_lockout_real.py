@@ -8,7 +8,7 @@ import pytest
 
 from etcdtui.errors import GuardRefused, Refused
 from etcdtui.ops.arguments.access import ClientsKeepAccess
-from etcdtui.ops.engine.answers import Answer, Check
+from etcdtui.ops.engine.answers import Check, Lift, Refusal
 from etcdtui.ops.shared.clients import lockout
 from etcdtui.providers.endpoints import EndpointsProvider
 from tests.cli.command import Cli
@@ -150,4 +150,4 @@ def test_unreadable_keys_do_not_pass_the_guard(tmp_path, monkeypatch):
             plan = prepare(session, "settings-set", options={"settings": setting})
             assert "too many requests" in plan.notes[0].text
             check = Check(ClientsKeepAccess.check)
-            assert Answer(False, plan.notes[0].text, overridable=True, check=check) in plan.refusals
+            assert Refusal(plan.notes[0].text, Lift.WAIVER, check=check) in plan.refusals

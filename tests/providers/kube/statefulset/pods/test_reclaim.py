@@ -14,7 +14,7 @@ from etcdtui.ops.arguments.members import DecommissionNode, DiscardData, Replace
 from etcdtui.ops.arguments.recovery import AbandonVolume
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Plan, Step
-from etcdtui.ops.engine.review import leading_warnings
+from etcdtui.ops.engine.review import warnings_of
 from etcdtui.ops.shared.cleanup.reclaim import show_reclaim_policies
 from etcdtui.providers.kube.bootstrap.provider import KubeBootstrapProvider
 from etcdtui.providers.kube.connection.api import ApiError, ApiForbidden
@@ -64,7 +64,7 @@ def review_of(offline, api, args):
 
 @pytest.mark.parametrize("args", DELETIONS, ids=lambda args: args.verb)
 def test_every_deletion_warns_of_a_retained_volume(offline, args):
-    (note,) = leading_warnings(review_of(offline, Volumes("Retain"), args))
+    (note,) = warnings_of(review_of(offline, Volumes("Retain"), args))
     assert "data-etcd-2 stay on PersistentVolume disk" in note.text
 
 
@@ -79,7 +79,7 @@ def test_erased_volume_needs_no_warning(offline, policy):
     [(ApiForbidden("forbidden", status=403), "forbidden"), (ApiError("timeout"), "timeout"), ("New", "New")],
 )
 def test_policy_that_cannot_be_read_is_unknown(offline, policy, reason):
-    (note,) = leading_warnings(review_of(offline, Volumes(policy), CLEANUP))
+    (note,) = warnings_of(review_of(offline, Volumes(policy), CLEANUP))
     assert "policy is unknown" in note.text and reason in note.text
 
 
@@ -100,4 +100,4 @@ def test_teardown_warns_of_a_retained_volume(offline, tmp_path, data, count):
     )
     with closing(KubeBootstrapProvider(profile, tmp_path)) as provider:
         plan = plan_destroy(Request(replace(state, members=(), rows=()), provider, None, {"data": data}, "p"))
-    assert sum("stay on PersistentVolume disk" in note.text for note in leading_warnings(plan)) == count
+    assert sum("stay on PersistentVolume disk" in note.text for note in warnings_of(plan)) == count
