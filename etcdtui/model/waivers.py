@@ -10,6 +10,8 @@ class Risk(StrEnum):
     """Data is given up. This one is accepted with ``--accept-data-loss``."""
     SECOND_CLUSTER = "quorum-gone"
     """Members that the plan leaves out may form or remain a cluster of their own."""
+    SPLIT_BY_START = "one-cluster"
+    """A node that the plan starts may serve as a cluster of its own."""
     OPEN_ACCESS = "access-kept"
     """Someone gains access, for example because authentication is turned off."""
     LOCKOUT = "clients-keep-access"

@@ -28,12 +28,13 @@ from etcdtui.cli.target import choose_several, has_selector, read_config, target
 from etcdtui.config.profiles import DEMO, Profile
 from etcdtui.debug_log import suppress
 from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, UsageError, os_errors
-from etcdtui.model.notes import NoteKind, Topic
+from etcdtui.model.notes import NoteKind
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.member_names import MemberNames
 from etcdtui.ops.engine.action import Kind
 from etcdtui.ops.engine.answers import Answer, Refusal, answer_json, refusals_in
 from etcdtui.ops.engine.consent import NO_CONSENT, Consent, waivable
+from etcdtui.ops.engine.impact import LABELS
 from etcdtui.ops.engine.outage import intended_outages
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Waiver, plan_object, read_file
 from etcdtui.ops.engine.resume import InterruptedPlan
@@ -132,12 +133,19 @@ def decide(args: argparse.Namespace, session: Session, plan: Plan, **details: An
     if not args.yes:
         consent = _ask(args, session, plan, verdicts, **details)
     elif not _refusals(args, plan, verdicts):
-        for warning in warnings_of(plan, verdicts):
-            # The text of a loss may be unclear without the review's heading.
-            heading = "data loss: " if warning.topic is Topic.LOSS else ""
-            text = _named(session, warning.sentence(target_arguments(args)))
-            print(f"warning: {heading}{text}", file=sys.stderr)
+        _print_warnings(args, session, plan, verdicts)
     return _run_plan(args, session, plan, consent, **details)
+
+
+def _print_warnings(
+    args: argparse.Namespace, session: Session, plan: Plan, verdicts: Sequence[Answer], cluster: str = ""
+) -> None:
+    """Print the warnings of a plan that runs without a review."""
+    for warning in warnings_of(plan, verdicts):
+        # Such a text answers a heading of the review.
+        heading = f"{LABELS[warning.topic].lower()}: " if warning.topic in LABELS else ""
+        text = _named(session, warning.sentence(target_arguments(args, session.profile if cluster else "")))
+        print(f"warning: {cluster}{heading}{text}", file=sys.stderr)
 
 
 def _ask(
@@ -479,8 +487,10 @@ def act_on_each(profiles: Sequence[Profile], args: argparse.Namespace, given: di
 
 def _reply(args: argparse.Namespace, given: dict[str, Any], stop: Stop, session: Session) -> Reply:
     plan = prepared(session, args, given)
+    verdicts = session.verdicts(plan)
+    _print_warnings(args, session, plan, verdicts, f"{sanitize(plan.short_name)}: ")
     if args.dry_run:
-        refused = [verdict.reason for verdict in session.verdicts(plan) if not verdict.ok]
+        refused = [refusal.reason for refusal in refusals_in(verdicts)]
         text = f"refused: {'; '.join(refused)}" if refused else f"would {plan.title}"
         return Reply(
             exit_codes.REFUSED if refused else 0, text, {"steps": [step.title for step in plan.steps]}

@@ -66,7 +66,7 @@ class Refusal:
     lift: Lift = Lift.REPAIR
     _: KW_ONLY
     hint: str = ""
-    """What to do, if the refusal is shown as an error."""
+    """The repair, or what to do instead of the plan."""
     command: Command | None = None
     """Belongs to the `hint`."""
     check: Check = _UNNAMED
@@ -85,6 +85,11 @@ class Refusal:
     @property
     def yields_to_consent(self) -> bool:
         return self.overridable or self.loses_data
+
+    @property
+    def takes_place_of_review(self) -> bool:
+        """Whether it is raised as an error: no consent lifts it, and its hint says what to do instead."""
+        return self.lift is Lift.REPAIR and bool(self.hint)
 
     def as_error(self, kind: type[GuardRefused] = GuardRefused) -> GuardRefused:
         return kind(self.reason, self.hint, command=self.command)

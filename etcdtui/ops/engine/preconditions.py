@@ -124,8 +124,7 @@ class Precondition:
     needed_by: tuple[type[StepArgs | CheckArgs], ...]
     """The types of steps that need it, or of the arguments that a step lists for it. Empty for all steps."""
     check: Callable[[Facts], Answers]
-    """Raises an error only for an invalid input or a failed read. Unless it is live, a refusal that needs
-    a repair is raised as an error, in place of the review."""
+    """Raises an error only for an invalid input or a failed read."""
     repeat: Repeat = Repeat.BEFORE_STOP
     is_slow: Callable[[Provider], bool] = lambda _provider: False
     """Whether it takes seconds, so that it is not repeated within `REUSE_PERIOD`."""
@@ -211,7 +210,7 @@ def _ask(precondition: Precondition, occasions: Iterable[Facts]) -> Evaluation:
             if isinstance(answer, Note):
                 if facts.moment is Moment.REVIEW:
                     notes.append(answer)
-            elif isinstance(answer, Refusal) and answer.lift is Lift.REPAIR and not precondition.is_live:
+            elif isinstance(answer, Refusal) and answer.takes_place_of_review and not precondition.is_live:
                 raise answer.as_error()
             else:
                 check = answer.check if answer.check.name else (facts.listed or Check(precondition.name))

@@ -60,6 +60,8 @@ class Proposal(NamedTuple):
     """The account that runs it, for display; empty if that is the login."""
     may_be_backup: str
     """Its data directory, if nothing shows that etcd has last used it."""
+    unsearched: str
+    """The reason why the search may have missed newer data; empty if the operator has chosen the data."""
     host_settings: Mapping[str, Mapping[str, object]]
     """The entry with which a profile would start it."""
 

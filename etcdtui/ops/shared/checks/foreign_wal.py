@@ -8,7 +8,7 @@ from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.arguments.members import ArchiveOldData, DecommissionNode
 from etcdtui.ops.arguments.recovery import ArchiveData
 from etcdtui.ops.engine.answers import Answer, Lift, Pass, Refusal
-from etcdtui.ops.engine.preconditions import Answers, Facts, optional
+from etcdtui.ops.engine.preconditions import Answers, Facts, required
 from etcdtui.providers.capabilities import data_of
 from etcdtui.providers.offline.data_dir import DataDamaged, inspect, stored_cluster_id
 
@@ -30,7 +30,7 @@ def check_wal_of_member(facts: Facts) -> Answers:
             answer = (
                 wal_dir if isinstance(wal_dir, Unknown) else attempt(partial(_judge, facts, node, wal_dir))
             )
-            yield optional(answer) if isinstance(answer, Unknown) else answer
+            yield required(answer) if isinstance(answer, Unknown) else answer
 
 
 def _judge(facts: Facts, node: str, wal_dir: str) -> Answer | Unknown:

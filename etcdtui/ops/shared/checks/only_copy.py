@@ -9,7 +9,7 @@ from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.recovery import ArchiveData, CopyData
 from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.plan import Plan
-from etcdtui.ops.engine.preconditions import Answers, Facts, Moment, optional
+from etcdtui.ops.engine.preconditions import Answers, Facts, Moment, required
 from etcdtui.ops.shared.checks.archived_data import unread_operations
 from etcdtui.providers.capabilities import has_member_scripts
 
@@ -60,7 +60,7 @@ def check_records_readable(facts: Facts) -> Answers:
     if not depends_on_data(facts.plan):
         return
     if facts.state.leader_id is None and (unread := unread_operations(facts.provider, facts.state)):
-        yield optional(unread.about("whether an operation is unfinished"))
+        yield required(unread.about("whether an operation is unfinished"))
     if not facts.unreadable_records:
         return
 

@@ -10,13 +10,14 @@ from msgspec import UNSET, UnsetType
 
 from etcdtui.errors import CannotPlan, NodeError, NotOffered, OutcomeUnknown, ProviderError
 from etcdtui.model.cluster import ClusterState, EndpointStatus, Node, RunState
-from etcdtui.model.notes import Note, warning
+from etcdtui.model.notes import Note, harm
 from etcdtui.model.observed.mounts import refuse_missing
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
 from etcdtui.model.settings.effective import is_enabled
 from etcdtui.model.state.quorum import is_responding, quorum_of
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import ABSENT, PRESENT, Presence, Unknown, attempt, split
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.arguments.nodes import DataIsOlder
 from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.engine.node_data import read_data, unread_warning
@@ -59,7 +60,7 @@ def maybe_intact(provider: Provider, names: Iterable[str]) -> tuple[str, ...]:
 
 
 def unmounted(provider: Provider, names: Sequence[str]) -> dict[str, Refusal]:
-    """Return a veto for each node whose data disk is not mounted, or may not be."""
+    """Return a refusal for each node whose data disk is not mounted, or may not be."""
 
     def refusal(name: str) -> Refusal | None:
         try:
@@ -177,21 +178,15 @@ def _check_data(provider: Provider, state: ClusterState, name: str) -> StartChec
     if state.data_loss is None and (conflict := conflict_with_serving(provider, name, held, state)):
         return StartCheck(name, held, conflict, _way_to_rejoin(provider, state, name))
     refuse_old_copy(provider, state, name, held)
-    where = "" if held.members == 1 else attempt(lambda: _force_new_source(provider, name))
-    warnings: tuple[Note, ...] = ()
-    if isinstance(where, Unknown):
-        warnings = (
-            warning(sanitize(f"not checked: whether {name} has {FORCE_NEW_CLUSTER} ({where.reason})")),
-        )
-    elif where:
-        text = f"{sanitize(name)} has {FORCE_NEW_CLUSTER} set, which would split it from the cluster"
-        return StartCheck(name, held, text, f"remove the setting from {sanitize(where, 200)}")
+    check = StartCheck(name, held)
+    if held.members != 1 and (check := _check_force_new(provider, check)).problem:
+        return check
     last = last_seen(held.cluster_id, state).get(held.member_id)
     if last is None or held.raft_index >= last.raft_index or _is_outdated(state, last, held):
-        return StartCheck(name, held, warnings=warnings)
+        return check
     text = f"{sanitize(name)} holds older data than before: {held.sentence()}"
     was = f"at {last.when} it was at revision {last.revision}, raft index {last.raft_index}"
-    return StartCheck(name, held, f"{text}; {was}", overridable=True, warnings=warnings)
+    return replace(check, problem=f"{text}; {was}", overridable=True)
 
 
 def _way_to_rejoin(provider: Provider, state: ClusterState, name: str) -> str:
@@ -207,13 +202,30 @@ def _way_to_rejoin(provider: Provider, state: ClusterState, name: str) -> str:
 def _check_out_of_reach(provider: Provider, state: ClusterState, name: str, data: Unknown) -> StartCheck:
     """Without a leader, nodes that have lost their data could elect one among themselves."""
     check = StartCheck(name, warnings=(unread_warning(name, data),), is_unread=True)
-    if state.leader_id is not None or quorum_to_elect(state) == 1 or provider.inspector.needs_helper_pod:
+    if quorum_to_elect(state) == 1 or provider.inspector.needs_helper_pod:
+        return check
+    check = _check_force_new(provider, check)
+    if check.problem or state.leader_id is not None:
         return check
     text = (
         f"the data of {sanitize(name)} cannot be read, and without it the node could found an empty cluster"
     )
     hint = "check that its data directory has files in member/wal, and override if it does"
     return replace(check, problem=text, hint=hint, overridable=True)
+
+
+def _check_force_new(provider: Provider, check: StartCheck) -> StartCheck:
+    """Add to a check whether the node would drop the other members at its start."""
+    where = attempt(lambda: _force_new_source(provider, check.node))
+    if isinstance(where, Unknown):
+        text = f"not checked: whether {check.node} has {FORCE_NEW_CLUSTER}, which would split the cluster"
+        reason = sanitize(f"{text} ({where.reason})", 500)
+        unread = harm(Risk.SPLIT_BY_START, f"{reason}: use an account that can read its settings")
+        return replace(check, warnings=(*check.warnings, unread))
+    if not where:
+        return check
+    text = f"{sanitize(check.node)} has {FORCE_NEW_CLUSTER} set, which would split it from the cluster"
+    return StartCheck(check.node, check.held, text, f"remove the setting from {sanitize(where, 200)}")
 
 
 def _force_new_source(provider: Provider, node: str) -> str:

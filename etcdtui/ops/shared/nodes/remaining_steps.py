@@ -3,7 +3,6 @@
 from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.notes import warning
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import name_list
 from etcdtui.ops.arguments.base import CheckArgs, Trait
@@ -129,4 +128,5 @@ def check_expectations(facts: Facts) -> Answers:
 
         edit = step.args_of(Reconfigure)
         if edit and edit.undo and edit.settings_paths and step.expects.settings is None:
-            yield warning(f"later changes to the settings of {step.node} are reverted too, if there are any")
+            text = f"later changes to the settings of {step.node} are reverted too, if there are any"
+            yield Refusal(f"{text}: {advice}", Lift.WAIVER, subjects=(step.node,))

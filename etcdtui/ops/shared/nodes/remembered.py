@@ -12,7 +12,7 @@ from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.arguments.recovery import RestoreNode
 from etcdtui.ops.engine.answers import Answer, Lift, Refusal
 from etcdtui.ops.engine.node_data import stored_data
-from etcdtui.ops.engine.preconditions import Answers, Facts, optional
+from etcdtui.ops.engine.preconditions import Answers, Facts, optional, required
 from etcdtui.ops.shared.copies.logs import has_same_log
 from etcdtui.ops.shared.nodes.proposed import proposals
 from etcdtui.providers.offline.data_dir import StoredData
@@ -41,7 +41,7 @@ def check_remembered_commands(facts: Facts) -> Answers:
     traces = parallel("traces", lambda node: attempt(partial(hosts.later_runs, node.name)), nodes)
     for node, found in zip(nodes, traces, strict=True):
         if isinstance(found, Unknown):
-            yield _unsearched(node, found)
+            yield _unsearched(facts, node, found)
         else:
             yield from _contradictions(facts, node, found)
 
@@ -69,9 +69,11 @@ def _age(node: Node) -> str:
     return f"{duration(60 * minutes).removesuffix('00s')} ago" if minutes > 0 else "under a minute ago"
 
 
-def _unsearched(node: Node, why: Unknown) -> Answer | Note:
+def _unsearched(facts: Facts, node: Node, why: Unknown) -> Answer | Note:
     unknown = why.about(f"whether {node.name} has newer data than its remembered command uses")
-    return Refusal(f"not checked: {unknown.reason}", Lift.DATA_LOSS) if why.has_failed else optional(unknown)
+    # A leader has all writes, and sends them to a member that starts on older data.
+    is_safe = facts.state.leader_id is not None and not why.has_failed
+    return optional(unknown) if is_safe else required(unknown, Lift.DATA_LOSS)
 
 
 def _contradictions(facts: Facts, node: Node, found: LaterRuns) -> Answers:
@@ -83,7 +85,7 @@ def _contradictions(facts: Facts, node: Node, found: LaterRuns) -> Answers:
 
     own = stored_data(facts.provider, node.name) if found.other_data else StoredData(node.data_dir)
     if isinstance(own, Unknown):
-        yield _unsearched(node, own)
+        yield _unsearched(facts, node, own)
     elif newer := [other for other in found.other_data if _is_newer(other, own, node)]:
         text = f"{node.name} has newer data in {newer[0].path} than its {command} uses ({own.path})"
         other = Option("data_dir", command="start")

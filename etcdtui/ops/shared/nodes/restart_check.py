@@ -9,13 +9,14 @@ from functools import partial
 
 from etcdtui.errors import EtcdtuiError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.notes import Note, routine, warning
+from etcdtui.model.notes import Note, harm, routine, warning
 from etcdtui.model.observed.facts import CertificateFact, Role, Unchecked, shared_problems
 from etcdtui.model.settings.member import SettingProblem
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.versions import is_version_specific
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.unknown import Unknown
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.nodes import StartNode, StopNode
 from etcdtui.ops.arguments.purposes import Purpose
@@ -55,7 +56,7 @@ def check_restart(
 ) -> tuple[Note | Unknown | Refusal, ...]:
     """Return notes on the passed checks, and on the checks that could not run.
 
-    Returns only a veto if a node would not start, or would be cut off from its peers or clients. Open
+    Returns only a refusal if a node would not start, or would be cut off from its peers or clients. Open
     connections outlive an invalid certificate, so the cluster can look healthy until the restart.
 
     Args:
@@ -93,16 +94,17 @@ def check_restart(
             raise UsageError("; ".join(reasons[:MAX_REASONS]), "nothing was changed")
     if reasons:
         more = f" (and {len(reasons) - MAX_REASONS} more)" if len(reasons) > MAX_REASONS else ""
-        veto = Refusal(
+        unfit = Refusal(
             (
                 f"{sanitize(name_list(names), 200)} would not rejoin after a restart: "
                 f"{'; '.join(reasons[:MAX_REASONS])}{more}"
             ),
             hint="fix that first; nothing was restarted",
         )
-        return (veto,)
-    if _may_try.get() and (vetoes := tuple(check_startable(provider, state, rows, changed or ()))):
-        return vetoes[:1]
+        return (unfit,)
+    of_starts = tuple(check_startable(provider, state, rows, changed or ())) if _may_try.get() else ()
+    if refusal := next((answer for answer in of_starts if isinstance(answer, Refusal)), None):
+        return (refusal,)
     if failed := [item for item in facts.unchecked if item.has_failed and item.member in names & peers]:
         return tuple(Unknown(f"settings of {item.member}: {item.reason}", has_failed=True) for item in failed)
 
@@ -111,11 +113,14 @@ def check_restart(
     warnings = [warning(f"not checked: {check} of {text}") for check, text in lines]
     clients = (fact for fact in facts.certificates if fact.role is Role.API_CLIENT and fact.member in names)
     warnings += (
-        warning(f"the API server cannot reconnect after the restart: {problem.message}")
+        harm(
+            Risk.LOCKOUT,
+            f"the API server cannot reconnect after the restart: {problem.message}; fix that first",
+        )
         for problem in shared_problems(clients, state.wall_time)
         if problem.is_fatal
     )
-    return tuple(warnings) or (routine(f"the {checked} allow a restart"),)
+    return (*of_starts, *warnings) or (routine(f"the {checked} allow a restart"),)
 
 
 def _ask_etcd(

@@ -5,10 +5,11 @@ from dataclasses import replace
 from functools import partial
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
+from etcdtui.model.notes import Note
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.answers import Refusal
-from etcdtui.ops.shared.nodes.data_checks import check_start
+from etcdtui.ops.shared.nodes.data_checks import StartCheck, check_start
 from etcdtui.providers.base import Provider
 from etcdtui.providers.moment import end_moment
 from etcdtui.providers.offline.data_dir import DataDamaged
@@ -20,7 +21,7 @@ _READS = 3
 
 def check_startable(
     provider: Provider, state: ClusterState, rows: Iterable[EndpointRow], changed: Collection[str] = ()
-) -> Iterator[Refusal]:
+) -> Iterator[Refusal | Note]:
     """Refuse if the start of a serving member would be refused. Raises ProviderError.
 
     Args:
@@ -29,33 +30,30 @@ def check_startable(
     if provider.inspector.needs_helper_pod or FORCE_NEW_CLUSTER in changed:
         return
     names = [row.node.name for row in rows if row.node and row.reading.answered]
-    for name, problem in zip(
-        names, parallel("data", partial(_lasting_problem, provider, state), names), strict=True
-    ):
-        if problem:
-            yield Refusal(
-                f"{sanitize(name)} would not start again: {problem}",
-                hint="nothing was stopped; save a snapshot while it responds, "
-                "then fix that or replace the member",
-            )
+    for check in parallel("data", partial(_lasting_check, provider, state), names):
+        yield from (note for note in check.warnings if note.risk is not None)
+        if check.problem:
+            hint = "save a snapshot while it responds, then fix that or replace the member"
+            text = f"{sanitize(check.node)} would not start again: {check.problem}"
+            yield Refusal(text, hint=f"nothing was stopped; {hint}")
 
 
-def _lasting_problem(provider: Provider, state: ClusterState, name: str) -> str:
+def _lasting_check(provider: Provider, state: ClusterState, name: str) -> StartCheck:
     nodes = (replace(node, run_state=RunState.STOPPED) if node.name == name else node for node in state.nodes)
     stopped = replace(state, nodes=tuple(nodes))
-    problem = _problem(provider, stopped, name)
-    if not problem:
-        return ""
+    check = _check(provider, stopped, name)
+    if not check.problem:
+        return check
 
     end_moment()
-    is_lasting = all(_problem(provider, stopped, name) == problem for _ in range(_READS - 1))
-    return problem if is_lasting else ""
+    is_lasting = all(_check(provider, stopped, name).problem == check.problem for _ in range(_READS - 1))
+    return check if is_lasting else replace(check, problem="")
 
 
-def _problem(provider: Provider, state: ClusterState, name: str) -> str:
+def _check(provider: Provider, state: ClusterState, name: str) -> StartCheck:
     try:
         check = check_start(provider, state, name)
     except DataDamaged as error:
-        return error.message
+        return StartCheck(name, problem=error.message)
     # The step that starts a node accepts data that is out of reach.
-    return "" if check.is_unread else check.problem
+    return replace(check, problem="") if check.is_unread else check

@@ -241,12 +241,10 @@ class Examination:
         if not is_chosen and (other := other_directory(copy, traces)):
             return _undecided(copy, found, f"{other}, but its only data is in {copy.sentence()}")
 
-        found = replace(found, warnings=tuple(self._warnings(traces)))
+        found = replace(found, warnings=tuple(self._warnings()), unsearched=traces.incomplete)
         return propose(self._host, copy, found, self._surroundings(copy, traces))
 
-    def _warnings(self, traces: Traces) -> Iterator[str]:
-        if traces.incomplete:
-            yield f"other copies of its data may exist: {traces.incomplete}"
+    def _warnings(self) -> Iterator[str]:
         for sibling in self._siblings:
             if unit := sibling.etcd.unit:
                 yield f"unlike {unit} on {sibling.name}, this process will not return after a crash or reboot"

@@ -59,7 +59,10 @@ def _from_data(host: EtcdHost) -> MemberHint | None:
 
 
 def _of(stored: StoredCluster) -> MemberHint:
-    return MemberHint(stored.members, stored.data.cluster_id, stored.data.progress)
+    # After a recovery or a restore, the database of etcd 3.4 also lists the former members at these URLs.
+    current = [stored.own_member] if stored.own_member else []
+    by_urls = {member.peer_urls: member for member in (*stored.members, *current)}
+    return MemberHint(tuple(by_urls.values()), stored.data.cluster_id, stored.data.progress)
 
 
 def _from_settings(host: EtcdHost) -> MemberHint:

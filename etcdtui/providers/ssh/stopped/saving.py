@@ -18,9 +18,9 @@ def proposal_of(host: Host, profile: SshProfile) -> Proposal | None:
     entry = {_entry_name(host, profile): _keys(host)}
     account = {host.shell.uid: "", 0: "root"}.get(etcd.uid, f"UID {etcd.uid}")
     is_doubtful = not (found.is_last_used or found.is_chosen)
-    return Proposal(
-        etcd.argv, found.source, found.warnings, account, etcd.data_dir if is_doubtful else "", entry
-    )
+    backup = etcd.data_dir if is_doubtful else ""
+    unsearched = "" if found.is_chosen else found.unsearched
+    return Proposal(etcd.argv, found.source, found.warnings, account, backup, unsearched, entry)
 
 
 def plan_save_command(host: Host, profile: SshProfile) -> Operation:

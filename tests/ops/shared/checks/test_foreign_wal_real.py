@@ -65,9 +65,9 @@ def test_wal_of_the_member_is_archived(disk, data, wal):
     assert not plan.refusals and not plan.notes
 
 
-def test_wal_that_does_not_fit_the_database_is_a_warning_while_the_cluster_is_down(disk):
+def test_wal_that_does_not_fit_the_database_is_not_archived_while_the_cluster_is_down(disk):
     silent = snapshot([down()] * 3, nodes=[node(1), node(2), node(3)])
-    assert not review(disk, "ours", "ours", silent).notes
+    assert not review(disk, "ours", "ours", silent).refusals
 
-    plan = review(disk, "ours", "theirs", silent)
-    assert not plan.refusals and "belongs to this cluster" in plan.notes[0].text
+    (refusal,) = review(disk, "ours", "theirs", silent).refusals
+    assert "belongs to this cluster" in refusal.reason and refusal.overridable

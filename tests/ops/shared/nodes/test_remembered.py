@@ -6,7 +6,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from etcdtui.errors import NodeError
+from etcdtui.errors import NodeError, NotReadable
 from etcdtui.model.notes import effect
 from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.arguments.recovery import RestoreNode
@@ -29,7 +29,7 @@ RESTORED = replace(
 )
 
 
-def reviewed(found, own=OWN, age=3 * 3600, missing=(), more_steps=()):
+def reviewed(found, own=OWN, age=3 * 3600, missing=(), more_steps=(), down=(3,)):
     def later_runs(_node):
         if isinstance(found, Exception):
             raise found
@@ -41,7 +41,7 @@ def reviewed(found, own=OWN, age=3 * 3600, missing=(), more_steps=()):
         ),
         inspector=SimpleNamespace(inspect_data=lambda _node: own),
     )
-    state = with_node(seen(3, down=(3,)), 3, remembered_at=age and time.time() - age, peer_urls=(peer(3),))
+    state = with_node(seen(3, down=down), 3, remembered_at=age and time.time() - age, peer_urls=(peer(3),))
     plan = Plan("p", "start-node", "", "lab", 1, (*more_steps, Step.of(StartNode("n3"), "", "")))
     table = [entry for entry in all_preconditions() if entry.name == "remembered-command"]
     return review(table, Facts(plan, plan.steps, SimpleNamespace(state=state, provider=provider)))
@@ -69,6 +69,11 @@ def flag_for(refusal: Answer) -> str:
 )
 def test_start_needs_a_flag_only_if_the_host_contradicts_the_command(found, own, flags):
     assert list(map(flag_for, reviewed(found, own).refusals)) == flags
+
+
+@pytest.mark.parametrize(("down", "flags"), [((3,), []), ((1, 2, 3), ["--accept-data-loss"])])
+def test_search_that_is_not_permitted_refuses_only_without_a_leader(down, flags):
+    assert list(map(flag_for, reviewed(NotReadable("permission denied"), down=down).refusals)) == flags
 
 
 @pytest.mark.parametrize("more_steps", [(), (Step(RestoreNode.verb, {}, "", ""),)], ids=["start", "restore"])

@@ -5,8 +5,9 @@ from types import SimpleNamespace
 
 import pytest
 
-from etcdtui.errors import AlreadyDone, GuardRefused
+from etcdtui.errors import AlreadyDone, GuardRefused, NotOffered, NotReadable
 from etcdtui.model.cluster import RunState
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.engine import node_data
 from etcdtui.ops.engine.node_data import foreign_data
 from etcdtui.ops.engine.plan import Plan, Step
@@ -18,6 +19,7 @@ from etcdtui.ops.shared.nodes.data_checks import (
     check_votes,
     data_without_leader,
 )
+from etcdtui.ops.shared.nodes.startable import check_startable
 from tests.ops.actions.members.planning import with_node
 from tests.ops.actions.nodes.planning import disks, order, planned
 from tests.ops.actions.rolling.planning import lost, says
@@ -100,6 +102,32 @@ def test_force_new_cluster_is_refused_unless_the_member_is_alone(members, is_ref
     provider = Hosts(n3=full(3, members=members)).having(flags=["--force-new-cluster"])
     check = check_start(provider, ONE_DOWN, "n3")
     assert (bool(check.problem), "etcd.service" in check.hint) == (is_refused, is_refused)
+
+
+class InContainer(Hosts):
+    def inspect_data(self, node):
+        raise NotOffered(f"{node}: its data is inside the container")
+
+
+class WithoutSettings(Hosts):
+    def node_config(self, node):
+        raise NotReadable(f"{node}: /etc/default/etcd: Permission denied")
+
+
+@pytest.mark.parametrize(("members", "risks"), [(1, []), (3, [Risk.SPLIT_BY_START])])
+def test_unreadable_settings_refuse_a_start_and_a_restart_unless_the_member_is_alone(members, risks):
+    provider = WithoutSettings(n3=full(3, members=members))
+    assert [note.risk for note in check_start(provider, ONE_DOWN, "n3").warnings] == risks
+
+    serving = simple(3)
+    assert [note.risk for note in check_startable(provider, serving, [serving.row_of_node("n3")])] == risks
+
+
+@pytest.mark.parametrize("flags", [[], ["--force-new-cluster"]])
+def test_force_new_cluster_is_refused_if_the_data_is_out_of_reach(flags):
+    provider = InContainer().having(flags=flags)
+    check = check_start(provider, ONE_DOWN, "n3")
+    assert ("force-new-cluster" in check.problem, check.overridable) == (bool(flags), False)
 
 
 @pytest.mark.parametrize(
