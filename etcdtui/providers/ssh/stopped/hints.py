@@ -47,18 +47,18 @@ def _from_data(host: EtcdHost) -> MemberHint | None:
     etcd = host.etcd
     if etcd.found is not None and etcd.found.stored.members:
         # The operator may still have to choose among its directories.
-        return _of(etcd.found.stored)
+        return hint_of(etcd.found.stored)
     if not etcd.data_dir.startswith("/"):
         return None
 
     with suppress(ProviderError):
         stored = read_cluster(host.name, files_at(host, etcd.data_dir, etcd.wal_dir))
         if stored.members:
-            return _of(stored)
+            return hint_of(stored)
     return None
 
 
-def _of(stored: StoredCluster) -> MemberHint:
+def hint_of(stored: StoredCluster) -> MemberHint:
     # After a recovery or a restore, the database of etcd 3.4 also lists the former members at these URLs.
     current = [stored.own_member] if stored.own_member else []
     by_urls = {member.peer_urls: member for member in (*stored.members, *current)}
