@@ -20,7 +20,7 @@ from etcdtui.model.cluster import Node, RunState
 from etcdtui.providers.kube.provider import KubeProvider
 from tests.chaos.stage import Stage
 from tests.cli.command import Cli
-from tests.labs.kube.gitops import adopt
+from tests.labs.kube.gitops import adopt, declare
 from tests.support.kube import Kube, Place, image, namespace
 from tests.support.tools import release
 from tests.support.waiting import wait_until
@@ -71,6 +71,9 @@ class KubeStage(Stage):
         super().__init__(cli, Seen(provider), version, 3, NAME)
         self.place = place
         self._sync = adopt(place) if has_owner else None
+        if has_owner:
+            # It syncs only on request. An owner that cannot be read would refuse most plans.
+            declare(place, "argoproj.io/v1alpha1", "Application", {"syncPolicy": {}})
 
     def stays_down(self) -> bool:
         """Return whether most pods are scaled away or gated, or exit with an error for the second time."""

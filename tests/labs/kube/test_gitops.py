@@ -8,7 +8,6 @@ import pytest
 
 from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Rollback
-from etcdtui.ops.engine.review import warnings_of
 from etcdtui.ops.engine.runner import Progress, StepPhase
 from tests.chaos.kube import signal_etcd
 from tests.labs.kube.gitops import adopt, declare
@@ -61,8 +60,8 @@ def test_scaling_needs_an_override_and_stops_after_a_sync(place: Place, tmp_path
     with console_on(place, tmp_path) as console:
         console.ready(1)
         plan = console.prepare("scale", voters=3)
-        assert "could not be read" in warnings_of(plan)[0].text
-        assert all(verdict.ok for verdict in console.session.verdicts(plan))
+        (refusal,) = (verdict for verdict in console.session.verdicts(plan) if not verdict.ok)
+        assert "could not be read" in refusal.reason and refusal.check.name == "owner-paused"
 
         declare(
             place, "argoproj.io/v1alpha1", "Application", {"syncPolicy": {"automated": {"selfHeal": True}}}

@@ -49,7 +49,8 @@ def with_owner_warnings(plan: Plan, provider: Provider, state: ClusterState) -> 
             text, is_dangerous = _risk(manager, changes)
             if is_dangerous and not plan.undoes:
                 # The refusal of `check_owner_paused` has the details.
-                text = f"{manager.name} is active, and should be paused"
+                verb = "may be" if isinstance(manager.reverts, Unknown) else "is"
+                text = f"{manager.name} {verb} active, and should be paused"
             first.insert(0, warning(text, topic=Topic.OWNER))
             last.append(_afterwards(manager, plan, is_lasting=bool(lasting) and not plan.undoes))
     others = (note for note in plan.notes if note.topic is not Topic.OWNER)
@@ -89,10 +90,10 @@ def _changes(plan: Plan, state: ClusterState, lifecycle: Pods) -> Iterator[_Chan
 
 
 def _risk(manager: Manager, changes: list[_Change]) -> tuple[str, bool]:
-    """Describe the risk from an owner, and return whether it will make a harmful revert."""
+    """Describe the risk from an owner, and return whether a harmful revert must be expected."""
     changes = [change._replace(harm=manager.stop_harm) if change.is_stop else change for change in changes]
-    reverted = []
     if isinstance(manager.reverts, Unknown):
+        reverted = changes
         text = f"may revert the change, and could not be read ({manager.reverts.reason})"
     else:
         reverted = [change for change in changes if change.drift & manager.reverts]
@@ -147,7 +148,7 @@ def check_not_reverted(facts: Facts) -> Answers:
 
 
 def check_owner_paused(facts: Facts) -> Answers:
-    """Refuse while Argo CD, Flux or an operator would make a harmful revert."""
+    """Refuse while Argo CD, Flux or an operator would make a harmful revert, or cannot be read."""
     plan = facts.plan
     parts = facts.provider.orchestration
     # An undo returns to the owner's version, and the automatic one cannot ask for consent.

@@ -57,6 +57,10 @@ READING = (
     RbacPermission("list", "", "persistentvolumeclaims", "see the PVCs"),
     RbacPermission("list", "policy", "poddisruptionbudgets", "see how many disruptions are allowed"),
     RbacPermission("list", "", "events", "show Kubernetes events in the timeline"),
+    RbacPermission(
+        "list", "autoscaling", "horizontalpodautoscalers", "see whether scaling would be reverted"
+    ),
+    RbacPermission("list", "", "services", "diagnose a wrong Service"),
 )
 STATIC = (
     RbacPermission("list", "", "pods", "see the pods", needed=True),

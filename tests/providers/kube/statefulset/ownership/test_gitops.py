@@ -399,6 +399,23 @@ def test_owner_is_named_and_only_harm_is_guarded(offline, action, options, needs
     assert any(name in remark.text for remark in summary(plan, ()) if not remark.is_detail)
 
 
+@pytest.mark.parametrize(
+    ("action", "options", "needs_override"),
+    [
+        ("scale", {"voters": 5}, True),
+        ("replace-member", {"node": "etcd-1"}, True),
+        ("stop-all", {}, False),
+        ("restart-node", {"node": "etcd-1"}, False),
+    ],
+)
+def test_owner_that_cannot_be_read_counts_as_active(offline, action, options, needs_override):  # noqa: F811
+    elsewhere = {"labels": {"argocd.argoproj.io/instance": "hub_db"}}
+    plan, provider, _ = planned(offline, action, meta=elsewhere, **options)
+    (manager,) = provider.orchestration.owner.managers(with_policy=True)
+    assert isinstance(manager.reverts, Unknown)
+    assert is_guarded(plan) == needs_override
+
+
 ETCD_CLUSTER = {
     "ownerReferences": [
         {"apiVersion": "operator.etcd.io/v1alpha1", "kind": "EtcdCluster", "name": "db", "controller": True}
