@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 
 from etcdtui.errors import ProviderError
-from etcdtui.model.notes import StepResult, warning
+from etcdtui.model.notes import StepResult, Topic, warning
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.recovery import (
     ArchiveFormerNode,
@@ -81,10 +81,11 @@ def archive_former_steps(provider: Provider, archive_id: str) -> Iterator[Step]:
 
 @executor(ArchiveFormerNode)
 def _archive_former(args: ArchiveFormerNode, context: Context) -> StepResult:
-    """Archive the data. The new cluster serves by now, so a failure is only a warning."""
+    """Archive the data. The new cluster serves by now, so a failure only leaves the plan incomplete."""
     try:
         return orchestrated(context.provider).volumes.plan_archive_former(args.node, args.archive_id).run()
     except ProviderError as error:
         text = f"{sanitize(args.node)} may still have its old data"
         advice = "delete its PVC before you raise the replicas, or the old cluster can start again"
-        return StepResult(text, (warning(f"{text} ({sanitize(error.message, 200)}): {advice}"),))
+        note = warning(f"{text} ({sanitize(error.message, 200)}): {advice}", topic=Topic.INCOMPLETE)
+        return StepResult(text, (note,))
