@@ -279,6 +279,29 @@ def test_symlink_on_the_way_to_a_certificate_is_needed(tmp_path):
     assert search(tmp_path, UsedPath(Area.CONFIGURATION, f"{tmp_path}/server.crt"))[0].needed
 
 
+@pytest.mark.parametrize(
+    ("line", "is_needed"),
+    [
+        (f'exec etcd --config-file "$ROOT/etcd.conf.before-{PLAN}"', True),
+        ('exec etcd --config-file "$ROOT/etcd.conf.before-$ID"', True),
+        ("exec etcd --config-file $(ls /etc/*.before-*)", True),
+        ('. "$(dirname "$0")/settings"', True),
+        (f"# etcd.conf.before-{PLAN}", False),
+        ('exec etcd --config-file "$ROOT/etcd.conf" >>"$ROOT/etcd.log"', False),
+        ("exec /bin/sh -c etcd.conf.before-000000000000", False),
+    ],
+)
+def test_backup_that_a_wrapper_names_is_needed(tmp_path, tools, line, is_needed):
+    create(tmp_path, "etcd.conf", f"etcd.conf.before-{PLAN}")
+    for name in ("settings", "etcd.log"):
+        (tmp_path / name).write_text(f"FILE=etcd.conf.before-{PLAN}")
+    (tmp_path / "start").write_text(f"#!/bin/sh\n  {line}\n")
+    (tmp_path / "etcd.service").write_text(f"ExecStart=-{tmp_path}/start --now\n")
+
+    (backup,) = search(tmp_path, UsedPath(Area.CONFIGURATION, f"{tmp_path}/etcd.service"))
+    assert backup.needed.endswith("names it") if is_needed else not backup.needed
+
+
 def test_paths_are_found_in_any_setting():
     settings = {"cert-file": "my pki/a.crt", "auth-token": "jwt,priv-key=/k.pem,ttl=5m", "name": "http://a/b"}
     assert paths_in_settings(settings.items(), "/srv") == ["/srv/my pki/a.crt", "/k.pem"]

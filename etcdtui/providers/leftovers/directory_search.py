@@ -2,6 +2,7 @@
 
 import hashlib
 import posixpath
+import re
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from typing import NamedTuple
@@ -15,6 +16,7 @@ from etcdtui.model.leftovers import (
     MADE_LIST,
     MAX_NOTE_BYTES,
     NOTE_FILE,
+    RETIRED,
     STAGED,
     UPLOAD,
     VERSION,
@@ -66,6 +68,11 @@ _MEASURE = Script(
     needs="date ls",
     optional="cmp du head",
 )
+_MENTIONS = Script(script_file(__name__, "mentions.sh"))
+_USABLE = (ARCHIVE, BACKUP, RETIRED, VERSION)
+"""The kinds that someone may have put back into service."""
+_SUFFIX = re.compile(r"\.[a-z]+-(?=[^.]*$)")
+"""Matches the part of a name that its ID or time follows, such as ``.before-``."""
 _WRITE_NOTE = Script(_NOTE, script_file(__name__, "write_note.sh"), needs="mv rm", optional="sync touch")
 _REMOVE = Script(EXISTS, UNFENCE, IN_USE, MADE, script_file(__name__, "remove.sh"), needs="mv")
 
@@ -147,8 +154,40 @@ def find_files(
     if len(records) != len(found):
         raise NodeError(f"{node}: unexpected output while measuring its files")
 
-    leftovers = (_measured(*pair, named) for pair in zip(found.values(), records, strict=True))
-    return Survey(tuple(filter(None, leftovers)), tuple(dict.fromkeys(unread)))
+    measured = (_measured(*pair, named) for pair in zip(found.values(), records, strict=True))
+    leftovers = _with_mentions(list(filter(None, measured)), targets, run)
+    return Survey(tuple(leftovers), tuple(dict.fromkeys(unread)))
+
+
+def _with_mentions(leftovers: Sequence[Leftover], files: Sequence[str], run: Run) -> list[Leftover]:
+    """Mark the leftovers as needed that these files mention, or a file that they name, such as a wrapper."""
+    spellings = {item: _spellings(item) for item in leftovers if item.kind in _USABLE and not item.needed}
+    if not spellings:
+        return list(leftovers)
+
+    texts = dict.fromkeys(text for some in spellings.values() for text in some)
+    output = run(script(_MENTIONS, "\n".join(texts), "\n".join(dict.fromkeys(files))))
+    mentions = _records(output, 2)
+
+    def with_reason(leftover: Leftover) -> Leftover:
+        for file, text in mentions if leftover in spellings else ():
+            if not text or text in spellings[leftover]:
+                reason = f"{file} names it" if text else f"{file} may name it, and cannot be read"
+                return replace(leftover, needed=sanitize(reason, 200))
+        return leftover
+
+    return list(map(with_reason, leftovers))
+
+
+def _spellings(leftover: Leftover) -> list[str]:
+    """Return the texts by which a script may refer to a leftover, also with a variable or a pattern."""
+    if leftover.kind is VERSION:
+        folder = posixpath.basename(posixpath.dirname(leftover.path))
+        name, stem = f"{folder}/{leftover.name}", f"{folder}/"
+    else:
+        suffix = _SUFFIX.search(leftover.name)
+        name, stem = leftover.name, suffix[0] if suffix else ""
+    return [name, *(stem + rest for rest in ("$", '"$', "*", '"*') if stem)]
 
 
 def _measured(leftover: Leftover, record: Sequence[str], named: Sequence[str]) -> Leftover | None:

@@ -3,9 +3,11 @@
 from collections.abc import Iterator, Sequence
 
 from etcdtui.errors import AlreadyDone, CannotPlan, ProviderError, UsageError
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.leftovers import ARCHIVE, FENCE, KINDS, VOLUME, Leftover, Survey, by_node
-from etcdtui.model.notes import Note, Topic, effect, warning
+from etcdtui.model.notes import Note, Topic, effect, harm, warning
 from etcdtui.model.text import name_list, plural, sanitize, si_bytes
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.arguments.cleanup import RemoveLeftovers, Selected
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.lock import node_lock_refusal
@@ -53,7 +55,7 @@ def plan_cleanup(request: Request) -> Plan:
 
     steps = tuple(_removal_step(node, leftovers) for node, leftovers in by_node(selected).items())
     amount = describe_amount(selected)
-    notes = _notes(selected, skipped, found)
+    notes = (*fence_notes(selected, request.state), *_notes(selected, skipped, found))
     return make_plan(request, CLEANUP.id, f"remove {amount}", steps, notes, (), closing=f"Removed {amount}")
 
 
@@ -124,14 +126,20 @@ def _removal_step(node: str, leftovers: Sequence[Leftover]) -> Step:
     )
 
 
+def fence_notes(selected: Sequence[Leftover], state: ClusterState) -> Iterator[Note]:
+    """A fence may go with its volume, or from a node that has been added as a member and is about to join."""
+    exempt = {item.node for item in selected if item.kind is VOLUME}
+    exempt |= {row.node.name for row in state.rows if row.node and row.member}
+    if fenced := [item.node for item in selected if item.kind is FENCE and item.node not in exempt]:
+        text = f"without a fence, {name_list(fenced)} can start without data, and may form an empty cluster"
+        way = f"keep it until {Command('add-member')} or {Command('scale')} removes it"
+        yield harm(Risk.SECOND_CLUSTER, f"{text}: {way}")
+
+
 def _notes(selected: Sequence[Leftover], skipped: Sequence[Leftover], found: Survey) -> Iterator[Note]:
     volumes = {leftover.node: leftover.path for leftover in selected if leftover.kind is VOLUME}
     if volumes:
         yield warning(f"deletes {name_list(volumes.values())}, which may also hold files that are not etcd's")
-
-    fenced = [item.node for item in selected if item.kind is FENCE and item.node not in volumes]
-    if fenced:
-        yield warning(f"{name_list(fenced)} can then start without data, and may form an empty cluster")
 
     if skipped:
         yield warning(f"keeps {plural(len(skipped), 'leftover')}; {describe_unproven(skipped)}")
