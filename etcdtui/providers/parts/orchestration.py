@@ -14,7 +14,7 @@ from etcdtui.model.notes import Note, StepResult
 from etcdtui.providers.operation import Operation
 
 if TYPE_CHECKING:
-    from etcdtui.model.unknown import Unknown
+    from etcdtui.model.unknown import Presence, Unknown
     from etcdtui.providers.offline.archive import Restore
     from etcdtui.providers.offline.data_dir import DataFiles
     from etcdtui.providers.parts.nodes import NewNode
@@ -139,6 +139,9 @@ class Replicas(Protocol):
     def reclaim_notes(self, node: str) -> tuple[Note, ...]:
         """State whether the files on a node's volumes are erased or retained when they are deleted."""
 
+    def retains_files(self, node: str) -> bool:
+        """Return whether all files of a node's volumes outlive their deletion. Raises ProviderError."""
+
     def has_old_data(self, node: str) -> bool:
         """Return whether a previous node of this name has left data."""
 
@@ -214,6 +217,12 @@ class Volumes(Protocol):
 
     def ask_etcdutl(self, node: str) -> VolumeStatus:
         """Look at the volume of a pod whose etcd does not run. It needs no shell. Raises ProviderError."""
+
+    def archive_mark(self, node: str) -> Presence:
+        """Return whether a rebuild may have left archives on a pod's volumes. It needs no access to them.
+
+        Unknown if no rebuild is on record. Raises ProviderError.
+        """
 
     def read_note(self, node: str) -> str:
         """Return the note about a pod's current volumes; empty if there is none. Raises ProviderError."""

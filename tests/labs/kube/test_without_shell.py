@@ -65,6 +65,40 @@ def test_damaged_member_and_pod_that_never_joined_are_replaced_without_a_flag(po
     assert "/orders/2" in pods.etcdctl(3, "get", "/orders/2")
 
 
+def test_rebuilt_pvc_needs_consent_until_its_archive_is_removed(pods):
+    pods.deploy(1, has_shell=False)
+    use_documented_roles(pods)
+    helper, snapshot = "--helper-image=localhost/busybox:latest", str(pods.root / "saved.db")
+    pods.etcdtui("snapshot", "save", "--file", snapshot)
+    pods.write("/orders/", 3)
+    pods.etcdtui("restore", snapshot, helper, "--yes", "--waive=quorum-after-loss")
+    pods.etcdtui("scale", "3", "--yes")
+
+    pods.etcdtui("replace-member", "db-1", "--dry-run")
+    assert "in an archive" in pods.etcdtui("replace-member", "db-0", "--yes", codes=REFUSED)
+    pods.etcdtui("cleanup", helper, "--remove=archive", "--yes", "--accept-data-loss")
+    pods.etcdtui("replace-member", "db-0", "--dry-run")
+
+    # An earlier release has left no mark.
+    pods.place.run("annotate", "statefulset", "db", "etcdtui/rebuilt-volumes-")
+    assert "in an archive" in pods.etcdtui("replace-member", "db-0", "--dry-run", codes=REFUSED)
+
+
+@pytest.mark.long
+def test_lost_pvcs_need_consent_if_they_are_a_quorum_and_not_retained(pods):
+    pods.deploy(3, has_shell=True)
+    pods.write("/orders/", 3)
+    pods.etcdtui("stop-all", "--yes", "--waive=quorum-after-loss")
+    recover = ("recover-quorum", "--node=db-0", "--dry-run", "--override=prod")
+    pods.etcdtui(*recover, "--lost=db-2")
+    assert "only copy of the newest writes" in pods.etcdtui(*recover, "--lost=db-1,db-2", codes=REFUSED)
+
+    for pod in ("db-1", "db-2"):
+        volume = pods.names_of(pod)[1]
+        pods.place.run("patch", "pv", volume, "-p", '{"spec": {"persistentVolumeReclaimPolicy": "Retain"}}')
+    pods.etcdtui(*recover, "--lost=db-1,db-2")
+
+
 def test_old_pvc_with_the_only_copy_needs_consent(pods):
     pods.deploy(2, has_shell=False)
     pods.write("/orders/", 3)

@@ -59,5 +59,5 @@ def test_restore_without_a_lost_pod(shell, k8s, workers):
 def test_recovery_without_two_lost_pods(shell, k8s, workers):
     with workers.powered_off("n2", "n3"):
         k8s.wait_until_lost("etcd-1", "etcd-2")
-        shell.run("etcdtui recover-quorum k8s --lost etcd-1,etcd-2 --waive quorum-gone")
+        shell.run("etcdtui recover-quorum k8s --lost etcd-1,etcd-2 --waive quorum-gone --accept-data-loss")
     k8s.assert_intact()

@@ -116,7 +116,9 @@ def test_quorum_is_recovered_without_two_dead_nodes(etcd, workers):
     with workers.powered_off("n2", "n3"):
         etcd.wait_until_lost("etcd-1", "etcd-2")
         assert "--lost etcd-1,etcd-2" in etcd.refused("recover-quorum")
-        etcd.do("recover-quorum", "--lost=etcd-1,etcd-2", "--override=prod")
+        words = ("recover-quorum", "--lost=etcd-1,etcd-2", "--override=prod")
+        assert "only copy of the newest writes" in etcd.refused(*words)
+        etcd.do(*words, "--accept-data-loss")
     etcd.assert_intact()
 
 

@@ -12,16 +12,24 @@ from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.arguments.cleanup import RemoveLeftovers
 from etcdtui.ops.engine.answers import Answer, Lift, Refusal
 from etcdtui.ops.engine.plan import all_args
-from etcdtui.ops.engine.preconditions import Answers, Facts, Moment, optional
+from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
 from etcdtui.ops.shared.cleanup.removal import leftovers_of, selected_in
 from etcdtui.ops.shared.copies.notes import ArchiveNote, stored_note
 from etcdtui.ops.shared.copies.reading import CopyReader
 from etcdtui.ops.shared.copies.recall import recall_or_compare
-from etcdtui.ops.shared.copies.retirement import advised, judge_discarded, pods_losing_volumes, was_member
+from etcdtui.ops.shared.copies.retirement import (
+    Discarded,
+    advised,
+    judge_discarded,
+    pods_losing_volumes,
+    was_member,
+)
 from etcdtui.ops.shared.copies.volumes import compare_volume
+from etcdtui.ops.shared.statefulset.volume_loss import may_have_archives
 from etcdtui.providers.leftovers.directory_search import or_unread
 
 _LACKS = "that the cluster lacks"
+_MAKE_SEARCHABLE = "set helper_image to an image with a shell (busybox), or bring a lost machine back"
 
 
 class _Loss(NamedTuple):
@@ -43,11 +51,14 @@ def check_deletions(facts: Facts) -> Answers:
 
     losses = {archive: _loss_with(archive, facts) for archive in _selected_archives(selected, facts)}
     volumes: dict[str, Comparison] = {}
+    unsearched: list[Discarded] = []
     for pod in pods:
         found = _search(pod, facts)
         volumes[pod] = _compare_volume(pod, found, selected, facts)
-        if found.unread and isinstance(volumes[pod].copy, Proof):
-            yield optional(Unknown(f"the archives on the volume of {found.unread[0]}"))
+        is_unsearched = bool(found.unread) and isinstance(volumes[pod].copy, Proof)
+        if is_unsearched and may_have_archives(facts.provider, facts.state, pod):
+            why = Unknown(f"its volume was rebuilt, and cannot be searched: {found.unread[0]}")
+            unsearched.append(Discarded(pod, why, "in an archive", _MAKE_SEARCHABLE, must_be_known=True))
         if not selected:
             for leftover in found.leftovers:
                 if leftover.data_dir:
@@ -55,9 +66,10 @@ def check_deletions(facts: Facts) -> Answers:
 
     yield from _judge_archives(losses, is_remote=facts.provider.observer.is_remote)
     yield from judge_discarded(advised(facts, pod, volumes[pod], must_be_known=True) for pod in volumes)
+    yield from judge_discarded(unsearched)
 
     are_volumes_proven = all(isinstance(comparison.copy, Proof) for comparison in volumes.values())
-    is_proven = are_volumes_proven and not any(losses.values())
+    is_proven = are_volumes_proven and not unsearched and not any(losses.values())
     if is_proven and selected and losses:
         text = "only values that were changed or deleted since: no archive has writes of its own"
         yield effect(text, topic=Topic.LOSS)

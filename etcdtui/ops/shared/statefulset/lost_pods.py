@@ -10,8 +10,10 @@ from msgspec import structs
 
 from etcdtui.errors import CannotPlan, UsageError
 from etcdtui.model.cluster import ClusterState, Node, RunState
-from etcdtui.model.notes import Note, warning
+from etcdtui.model.notes import Note, harm, warning
+from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.text import name_list, sanitize
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.arguments.backups import SaveStoppedNode
 from etcdtui.ops.arguments.base import StepArgs
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
@@ -31,6 +33,7 @@ from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.engine.action import Kind, Options, option
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Check, Plan, Step
+from etcdtui.ops.shared.statefulset.volume_loss import lost_volume_notes, voters_of
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import has_pods
 from etcdtui.providers.operation import Operation
@@ -165,14 +168,10 @@ def _without_machines(
             raise UsageError(f"{what}: no problem with its machine is known", "omit it")
         if any(step.is_a(SaveStoppedNode) and step.node == name for step in plan.steps):
             raise UsageError(f"{what}: its data cannot be read", "recover from another node")
-    notes: list[Note] = []
-    for name in lost:
-        if name in obstacles and obstacles[name].kind is Stuck.LOST:
-            release = Step.of(ReleasePod(name), f"force-delete {name}", parts.machines.plan_release(name))
-            plan = _insert(plan, _index(plan, StopAll), release)
-            notes.append(
-                warning(f"{name} is force-deleted: if its machine is on, it may go on serving old data")
-            )
+    released = [name for name in lost if name in obstacles and obstacles[name].kind is Stuck.LOST]
+    for name in released:
+        release = Step.of(ReleasePod(name), f"force-delete {name}", parts.machines.plan_release(name))
+        plan = _insert(plan, _index(plan, StopAll), release)
     plan = _insert(plan, _index(plan, ReleasePod, StopAll), _placement_step(provider, lost))
     # The other pods' helpers start first, so that the new volumes avoid their machines.
     archives = [step for step in plan.steps if step.is_a(ArchiveData) and step.node in lost]
@@ -186,10 +185,17 @@ def _without_machines(
         call = parts.replicas.plan_abandon_volume(name, uids)
         abandon = Step.of(AbandonVolume(name, uids), f"delete the PVCs of {name}", call)
         plan = _insert(plan, _index(plan, RestoreNode), abandon, archive)
-    deleted = (
-        f"the PVCs of {name_list(lost)} are deleted: their data is not archived, and no undo brings it back"
-    )
-    return replace(plan, notes=(warning(deleted), *notes, *plan.notes))
+    notes = (*lost_volume_notes(provider, state, lost), *_release_notes(state, released))
+    return replace(plan, notes=(*notes, *plan.notes))
+
+
+def _release_notes(state: ClusterState, released: list[str]) -> Iterator[Note]:
+    if len(released) >= quorum_of(voters_of(state)):
+        text = f"{name_list(released)} can form a second cluster if their machines are on"
+        yield harm(Risk.SECOND_CLUSTER, f"{text}: bring them back first, or make sure that they stay off")
+        return
+    for name in released:
+        yield warning(f"{name} is force-deleted: if its machine is on, it may go on serving old data")
 
 
 def _without_reading(step: Step, lost: list[str]) -> Step:

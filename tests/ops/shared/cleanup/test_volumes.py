@@ -10,7 +10,7 @@ from etcdtui.errors import NodeError, NotReadable
 from etcdtui.model.cluster import RunState
 from etcdtui.model.copies import Comparison, OwnWrites, Proof
 from etcdtui.model.leftovers import ARCHIVE, VOLUME, Leftover, Survey
-from etcdtui.model.unknown import Unknown
+from etcdtui.model.unknown import ABSENT, PRESENT, Unknown
 from etcdtui.ops.arguments.cleanup import RemoveLeftovers, Selected
 from etcdtui.ops.arguments.members import DecommissionNode, DiscardData, ReplaceVolume
 from etcdtui.ops.engine.answers import Answer
@@ -74,11 +74,13 @@ class Evidence:
     etcdutl: object = AS_REMOVED
     note: str = ""
     is_retained: bool = False
+    mark: object = ABSENT
 
     def refusal(self, args):
         parts = SimpleNamespace(
             deletes_volumes=lambda _node: not self.is_retained,
             read_note=lambda _node: self.note,
+            archive_mark=lambda _node: given(self.mark),
             ask_etcdutl=lambda _node: given(self.etcdutl),
         )
         provider = SimpleNamespace(
@@ -156,6 +158,33 @@ def test_every_deletion_needs_a_proof_or_consent(args, evidence, expected):
 def test_member_list_is_the_proof_unless_something_contradicts_it(fields, expected):
     text = Evidence(N4_FAILS, NO_SHELL, **fields).refusal(ReplaceVolume("n4", {}, ()))
     assert expected in text if expected else not text
+
+
+def with_revision(state, revision):
+    def changed(row):
+        status = row.reading.status and replace(row.reading.status, revision=revision)
+        return replace(row, reading=replace(row.reading, status=status))
+
+    return replace(state, rows=tuple(map(changed, state.rows)))
+
+
+RESTORED = with_revision(N4_FAILS, LEADER.raft_index + 1000)
+
+
+@pytest.mark.parametrize(
+    ("state", "mark", "is_refused"),
+    [
+        (N4_FAILS, PRESENT, True),
+        (N4_FAILS, NodeError("timeout"), True),
+        (RESTORED, Unknown("no record"), True),
+        (RESTORED, ABSENT, False),
+        (N4_FAILS, Unknown("no record"), False),
+    ],
+)
+def test_volume_that_cannot_be_searched_needs_consent_if_it_was_rebuilt(state, mark, is_refused):
+    evidence = Evidence(state, NO_SHELL, found=Survey(unread=("no shell",)), mark=mark)
+    assert ("may have writes in an archive" in evidence.refusal(ReplaceVolume("n4", {}, ()))) == is_refused
+    assert not replace(evidence, found=NOTHING).refusal(ReplaceVolume("n4", {}, ()))
 
 
 def test_volume_that_outlives_its_pod_needs_no_consent():

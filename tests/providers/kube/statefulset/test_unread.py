@@ -13,14 +13,18 @@ from etcdtui.model.findings.rules import ranked, unchecked
 from etcdtui.model.findings.safe_advice import RISKY_FIXES
 from etcdtui.model.state.topology import join_rows
 from etcdtui.model.unknown import Unknown, attempt
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.shared.statefulset.lost_pods import with_lost_pods
 from etcdtui.providers.kube.connection.api import ApiError, ApiForbidden
 from etcdtui.providers.kube.statefulset.bitnami import image_scripts
+from etcdtui.providers.kube.statefulset.data.archive_marks import REBUILT
 from etcdtui.providers.kube.statefulset.data.data_dir import DataDir
 from etcdtui.providers.kube.statefulset.data.helper_pod import HelperPods
 from etcdtui.providers.kube.statefulset.observe.reader import PodWatch
+from etcdtui.providers.kube.statefulset.pods.machines import Machines
 from etcdtui.providers.offline.data_dir import StoredData
+from etcdtui.providers.operation import Operation
 from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
 from etcdtui.runtime.session import Session
 from tests.model.build import up
@@ -155,6 +159,48 @@ def test_rebuild_mounts_no_volume_of_a_lost_pod(poll):
     assert steps["nodes.stop"].args == {"hold": True, "fence": ["etcd-1"]}
     assert "restore.stage" not in steps
     assert recovery.steps[recovery.undone_before].verb == "nodes.start"
+
+
+@pytest.mark.parametrize(
+    ("lost", "empty", "policy", "annotations", "is_harm"),
+    [
+        (["etcd-2"], [], "Delete", {}, False),
+        (["etcd-2"], [1], "Delete", {}, True),
+        (["etcd-2"], [], "Delete", {REBUILT: "pvc-etcd-2"}, True),
+        (["etcd-2"], [], "Delete", {REBUILT: "pvc-etcd-0"}, False),
+        (["etcd-1", "etcd-2"], [], "Delete", {}, True),
+        (["etcd-1", "etcd-2"], [], None, {}, True),
+        (["etcd-1", "etcd-2"], [], "Retain", {REBUILT: "pvc-etcd-2"}, False),
+    ],
+)
+def test_lost_pvc_needs_consent_if_it_may_have_writes_of_its_own(
+    poll, monkeypatch, lost, empty, policy, annotations, is_harm
+):
+    monkeypatch.setattr(Machines, "plan_placement", lambda *_: Operation("", str))
+    cluster = Cluster(3, 1, lost=empty)
+    cluster.set["metadata"]["annotations"] |= annotations
+    volume = {"spec": {"persistentVolumeReclaimPolicy": policy}, "status": {"phase": "Bound"}}
+    cluster.objects["/api/v1/persistentvolumes/disk"] = volume
+    cluster.failing = "" if policy else "/api/v1/persistentvolumes/disk"
+    for pod in lost:
+        cluster.objects[f"{CORE}/persistentvolumeclaims/data-{pod}"]["spec"] = {"volumeName": "disk"}
+
+    provider, state = poll(cluster)
+    recovery = plan(provider, state, "recover-quorum", "etcd-0")
+    recovery = with_lost_pods(recovery, provider, state, ",".join(lost), may_probe=False)
+    assert (Risk.DATA_LOSS in {note.risk for note in recovery.notes}) == is_harm
+
+
+@pytest.mark.parametrize(("lost", "is_harm"), [(["etcd-2"], False), (["etcd-1", "etcd-2"], True)])
+def test_lost_quorum_is_force_deleted_only_with_a_waiver(poll, monkeypatch, lost, is_harm):
+    monkeypatch.setattr(Machines, "plan_placement", lambda *_: Operation("", str))
+    provider, state = poll(Cluster(3, 1))
+    recovery = plan(provider, state, "recover-quorum", "etcd-0")
+    nodes = tuple(replace(node, unreachable=node.name in lost) for node in state.nodes)
+    recovery = with_lost_pods(
+        recovery, provider, replace(state, nodes=nodes), ",".join(lost), may_probe=False
+    )
+    assert (Risk.SECOND_CLUSTER in {note.risk for note in recovery.notes}) == is_harm
 
 
 def test_volumes_of_removed_members_are_not_started_but_archived_by_a_rebuild(poll):

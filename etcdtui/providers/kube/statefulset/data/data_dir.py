@@ -21,12 +21,12 @@ from etcdtui.model.settings.temporary import Place
 from etcdtui.model.state.membership import member_id
 from etcdtui.model.state.unfinished import OperationRecord
 from etcdtui.model.text import name_list, sanitize, si_bytes
-from etcdtui.model.unknown import Unknown, attempt
+from etcdtui.model.unknown import Presence, Unknown, attempt
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.connection.websocket import execute
 from etcdtui.providers.kube.siblings import concat_unique, on_all_sets
 from etcdtui.providers.kube.statefulset.bitnami.scripts import MEMBER_ID, REMOVAL_LOG
-from etcdtui.providers.kube.statefulset.data import volume_notes
+from etcdtui.providers.kube.statefulset.data import archive_marks, volume_notes
 from etcdtui.providers.kube.statefulset.data.etcdutl import read_status
 from etcdtui.providers.kube.statefulset.data.fence import former_pods_could_bootstrap
 from etcdtui.providers.kube.statefulset.data.helper_pod import (
@@ -48,6 +48,7 @@ from etcdtui.providers.kube.statefulset.pods.scaling import Scaling, changed_fil
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.offline.archive import (
     DATA,
+    Archive,
     CommandOutput,
     NodeData,
     Restore,
@@ -192,6 +193,10 @@ class PodData(NodeData):
         # A restore is the last use of the helper pod.
         if self._peer_urls:
             self._client.delete_helpers(helper.pod, wait=False)
+
+    def move_out(self, archive: Archive) -> StepResult | None:
+        archive_marks.mark_all(self._client)
+        return super().move_out(archive)
 
     def find_tool(self) -> RestoreTool:
         return self._pods.find_tool(self._helper)
@@ -556,6 +561,9 @@ class DataDir:
                 return read_status(self._pods, helper)
         except NodeError as error:
             raise NotReadable(error.message, error.hint) from None
+
+    def archive_mark(self, node: str) -> Presence:
+        return archive_marks.read_mark(self._client, node)
 
     def read_note(self, node: str) -> str:
         return volume_notes.read_note(self._client, node)

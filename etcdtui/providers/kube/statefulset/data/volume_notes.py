@@ -18,7 +18,7 @@ It is on the PVC, or on the StatefulSet if the account may not patch PVCs.
 
 def read_note(client: KubeProviderBase, pod: str) -> str:
     """Return the note that all PVCs of a pod have; empty if there is none. Raises ProviderError."""
-    pvcs = _pvcs_of(client, pod)
+    pvcs = pvcs_of(client, pod)
     of_set = _notes_in(client.statefulset()) if pvcs else {}
     texts = {(of_set | _notes_in(pvc)).get(pvc["metadata"]["uid"], "") for pvc in pvcs}
     return texts.pop() if len(texts) == 1 else ""
@@ -27,7 +27,7 @@ def read_note(client: KubeProviderBase, pod: str) -> str:
 def write_note(client: KubeProviderBase, pod: str, text: str) -> None:
     """Raises ProviderError."""
     reader = client.reader()
-    pvcs = [pvc["metadata"] for pvc in _pvcs_of(client, pod)]
+    pvcs = [pvc["metadata"] for pvc in pvcs_of(client, pod)]
     try:
         for pvc in pvcs:
             path = f"{reader.core}/persistentvolumeclaims/{pvc['name']}"
@@ -43,7 +43,7 @@ def write_note(client: KubeProviderBase, pod: str, text: str) -> None:
     reader.invalidate()
 
 
-def _pvcs_of(client: KubeProviderBase, pod: str) -> list[Json]:
+def pvcs_of(client: KubeProviderBase, pod: str) -> list[Json]:
     state = client.refresh_all()
     return [state.known_pvcs()[name] for name in state.existing_pvcs(pod)]
 

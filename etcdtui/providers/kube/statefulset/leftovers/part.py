@@ -8,8 +8,9 @@ from functools import partial
 from etcdtui.errors import NodeError, NotOffered, NotReadable
 from etcdtui.model.cluster import RunState
 from etcdtui.model.findings.pod_reasons import IMAGE_PULL_ERRORS
-from etcdtui.model.leftovers import VOLUME, Leftover, Survey, Wanted, merge_surveys
+from etcdtui.model.leftovers import ARCHIVE, VOLUME, Leftover, Survey, Wanted, everything, merge_surveys
 from etcdtui.providers.kube.siblings import on_all_sets
+from etcdtui.providers.kube.statefulset.data import archive_marks
 from etcdtui.providers.kube.statefulset.data.helper_pod import Helper, HelperPods
 from etcdtui.providers.kube.statefulset.leftovers.objects import ObjectSearch
 from etcdtui.providers.kube.statefulset.leftovers.volumes import find_volumes, other_data
@@ -93,6 +94,10 @@ class SetLeftovers:
             with self._shell(node, is_writable=True) as helper:
                 run = partial(self._run, helper)
                 remove_files(leftovers, run, is_etcd_hidden=self._hides_etcd(helper, node))
+                if any(leftover.kind is ARCHIVE for leftover in leftovers):
+                    left = find_files(node, around_data(helper.place.data_dir), run, only_archives=everything)
+                    if not (left.leftovers or left.unread):
+                        archive_marks.unmark(self._client, node)
 
     def write_note(self, node: str, data_dir: str, text: str) -> None:
         with self._shell(node, is_writable=True) as helper:
@@ -104,11 +109,12 @@ class SetLeftovers:
             yield ShellFiles(data_dir, lambda argv: b"".join(self._pods.stream(helper, argv)))
 
     def _named_paths(self, node: str) -> list[str]:
-        """Return the paths in the template, in its configuration file, and in the current pod."""
+        """Return the paths in the template, in the files of its ConfigMap, and in the current pod."""
         launch = read_launch(self._client, node)
         settings = [(setting.name, setting.value) for setting in (*launch.given, *launch.declared())]
-        pod = self._client.state().pods.get(node, {})
-        return [*paths_in_settings(settings, "/"), *paths_in_text(json.dumps(pod.get("spec", {})))]
+        state = self._client.state()
+        texts = [json.dumps(state.pods.get(node, {}).get("spec", {})), *state.config.values()]
+        return [*paths_in_settings(settings, "/"), *(path for text in texts for path in paths_in_text(text))]
 
     def _hides_etcd(self, helper: Helper, node: str) -> bool:
         return helper.pod != node and self._is_running(node)

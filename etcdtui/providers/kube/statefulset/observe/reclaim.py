@@ -15,12 +15,20 @@ _ERASING_POLICIES = ("Delete", "Recycle")
 
 def reclaim_notes(api: Api, claims: Iterable[Json]) -> tuple[Note, ...]:
     """Return a note for each PVC that is to be deleted. A PVC without a volume has no files, and no note."""
-    volumes = {claim["metadata"]["name"]: (claim.get("spec") or {}).get("volumeName") for claim in claims}
     return tuple(
         _describe(sanitize(claim), sanitize(volume), attempt(partial(_read_policy, api, volume)))
-        for claim, volume in volumes.items()
-        if volume
+        for claim, volume in _volumes_of(claims).items()
     )
+
+
+def are_retained(api: Api, claims: Iterable[Json]) -> bool:
+    """Return whether no file is deleted with these PVCs. Raises ProviderError."""
+    return all(_read_policy(api, volume) == "Retain" for volume in _volumes_of(claims).values())
+
+
+def _volumes_of(claims: Iterable[Json]) -> dict[str, str]:
+    volumes = {claim["metadata"]["name"]: (claim.get("spec") or {}).get("volumeName") for claim in claims}
+    return {claim: volume for claim, volume in volumes.items() if volume}
 
 
 def _read_policy(api: Api, volume: str) -> str:

@@ -24,7 +24,7 @@ from etcdtui.providers.kube.connection.api import ApiRequest, api_errors, lines_
 from etcdtui.providers.kube.siblings import concat_unique, on_all_sets
 from etcdtui.providers.kube.statefulset.bitnami.join_command import bypass_blocked_reason
 from etcdtui.providers.kube.statefulset.data.helper_owners import release_pvcs
-from etcdtui.providers.kube.statefulset.observe.reclaim import reclaim_notes
+from etcdtui.providers.kube.statefulset.observe.reclaim import are_retained, reclaim_notes
 from etcdtui.providers.kube.statefulset.observe.resources import POD, options
 from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet, host_of
 from etcdtui.providers.kube.statefulset.observe.state import MEMBERS, StatefulSetState
@@ -403,6 +403,11 @@ class Scaling:
             return (unchecked(f"the reclaim policy of the volumes of {node}", state.pvcs.reason),)
         claims = [state.pvcs[name] for name in state.existing_pvcs(node)]
         return reclaim_notes(self._client.reader().api, claims)
+
+    def retains_files(self, node: str) -> bool:
+        state = self._client.state()
+        claims = [state.known_pvcs()[name] for name in state.existing_pvcs(node)]
+        return are_retained(self._client.reader().api, claims)
 
     def has_old_data(self, node: str) -> bool:
         state = self._client.state()
