@@ -412,7 +412,7 @@ class _Run:
         """Return the result of a plan whose steps are all done."""
         steps = self.plan.steps
         broken, remaining, needs_attention = self.closing
-        is_incomplete = any(note.topic is Topic.INCOMPLETE for note in self.plan.notes)
+        is_incomplete = any(note.topic is Topic.INCOMPLETE for note in (*self.plan.notes, *self.notes))
 
         # The wait for dependents says nothing about etcd, so the result of the step before it is kept.
         shown = self.reports[-2:] if steps and steps[-1].is_a(WaitForDependents) else self.reports[-1:]

@@ -26,6 +26,7 @@ from etcdtui.providers.leftovers.named_paths import paths_in_settings, paths_in_
 from etcdtui.providers.ssh.connection.commands.result import CommandResult
 from etcdtui.providers.ssh.connection.commands.shell import checked
 from etcdtui.providers.ssh.endpoint import tls_files
+from etcdtui.providers.ssh.host.detect.containers import COMPOSE
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult, host_path, stopped_manifest
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.host import RECORDS
@@ -149,6 +150,10 @@ def _named_paths(host: EtcdHost, probe: ProbeResult, source: SettingsSource | No
     cwds = {container.cwd} if container else {detected.cwd, manager_of(host).working_directory(probe)}
     paths = [path for cwd in sorted(cwds) for path in paths_in_settings(settings, cwd)]
     paths += (path for text in texts for path in paths_in_text(text))
+
+    if container:
+        # The Compose files define its next start, and are searched like a wrapper script.
+        paths += container.labels.get(f"{COMPOSE}project.config_files", "").split(",")
 
     mounts = container.mounts if container else detected.mounts
     return [*paths, *mounts.values(), *(host_path(path, mounts) for path in paths)]

@@ -133,7 +133,7 @@ def fence_notes(selected: Sequence[Leftover], state: ClusterState) -> Iterator[N
     if fenced := [item.node for item in selected if item.kind is FENCE and item.node not in exempt]:
         text = f"without a fence, {name_list(fenced)} can start without data, and may form an empty cluster"
         way = f"keep it until {Command('add-member')} or {Command('scale')} removes it"
-        yield harm(Risk.SECOND_CLUSTER, f"{text}: {way}")
+        yield harm(Risk.SPLIT_BY_START, f"{text}: {way}")
 
 
 def _notes(selected: Sequence[Leftover], skipped: Sequence[Leftover], found: Survey) -> Iterator[Note]:

@@ -11,7 +11,7 @@ from tests.ui.scripted import healthy
 
 def test_fence_goes_without_consent_only_with_its_volume_or_from_a_joining_member():
     former = Leftover(FENCE, "n9", "/data/member")
-    assert [note.risk for note in fence_notes([former], healthy())] == [Risk.SECOND_CLUSTER]
+    assert [note.risk for note in fence_notes([former], healthy())] == [Risk.SPLIT_BY_START]
     assert not list(fence_notes([former, Leftover(VOLUME, "n9", "pvc/data-n9")], healthy()))
     assert not list(fence_notes([replace(former, node="n2")], healthy()))
 
