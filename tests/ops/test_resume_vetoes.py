@@ -14,12 +14,13 @@ from etcdtui.ops.arguments.members import PromoteMember
 from etcdtui.ops.arguments.settings import Reconfigure, Restart
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Plan, Step, bind_member
+from etcdtui.ops.shared.clients import lockout
 from etcdtui.providers.kube.statefulset.data.data_dir import DataDir
 from etcdtui.providers.kube.statefulset.data.helper_pod import HelperPods
 from etcdtui.providers.offline.data_dir import StoredData
 from tests.model.build import CLUSTER
 from tests.ops.actions.certs.support import Authority
-from tests.ops.actions.members.planning import make, said, verbs, world
+from tests.ops.actions.members.planning import make, verbs, world
 from tests.ops.actions.nodes.planning import disk, planned
 from tests.ops.random_worlds import GrowingProvider, Seat, World, peer
 from tests.ops.resuming import Interrupted
@@ -256,10 +257,23 @@ def with_client(**fields):
 def test_round_2_waits_until_the_api_server_trusts_the_new_ca(tmp_path, rotation):
     old, new = rotation
     stored = Interrupted(tmp_path, plan_of(world(3), "certs-rotate-ca", edit("n1"), RecordRound(2, "")))
-    assert stored.resume(with_client(trusted=(old.cert + new.cert).encode()), world(3)).steps
-    assert "its --etcd-cafile cannot be read" in said(stored.resume(with_client(), world(3)))
+    assert not stored.resume(with_client(trusted=(old.cert + new.cert).encode()), world(3)).refusals
+    (refusal,) = stored.resume(with_client(), world(3)).refusals
+    assert "its --etcd-cafile cannot be read" in refusal.reason
+    assert (refusal.check.name, refusal.overridable) == ("clients-keep-access", True)
     with pytest.raises(GuardRefused, match="its --etcd-cafile lacks the new CA"):
         stored.resume(with_client(trusted=old.cert.encode()), world(3))
+
+
+@pytest.mark.parametrize("round_", [2, 3])
+@pytest.mark.parametrize("holds_kubernetes", [True, False])
+def test_round_needs_a_waiver_for_api_servers_elsewhere(
+    tmp_path, rotation, monkeypatch, round_, holds_kubernetes
+):
+    monkeypatch.setattr(lockout, "_read", lambda _request, _read: holds_kubernetes)
+    stored = Interrupted(tmp_path, plan_of(world(3), "certs-rotate-ca", edit("n1"), RecordRound(round_, "")))
+    refusals = stored.resume(control_planes().having(client=None), world(3)).refusals
+    assert [refusal.check.name for refusal in refusals] == ["clients-keep-access"] * holds_kubernetes
 
 
 def test_round_3_waits_until_the_api_server_has_a_new_certificate(tmp_path, rotation):

@@ -17,6 +17,8 @@ class NewLeaf(Struct, omit_defaults=True):
     """The supplied certificate and key on this machine."""
     fingerprint: str = ""
     """Identifies the supplied certificate that was reviewed."""
+    replaces: str = ""
+    """The fingerprint of the certificate that the supplied one replaces, if it is known."""
     ca: str = ""
     """The issuer in PEM format."""
     ca_key: tuple[str, str] = ("", "")

@@ -26,6 +26,7 @@ from etcdtui.ops.engine.executors import Context, executor, report_progress
 from etcdtui.ops.engine.plan import Args, Step
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.ops.engine.waiting import WaitEnd, wait_for
+from etcdtui.ops.shared import written_files
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.rolling import steps as rolling_steps
 from etcdtui.providers.capabilities import settings_of
@@ -161,6 +162,7 @@ def _write(args: Reconfigure, context: Context, files: Mapping[str, bytes]) -> S
     provider = context.provider
     result = StepResult("")
     if files:
+        written_files.remember(provider, args.backup, files)
         result = result.then(settings_of(provider).replace_files(args.node, files, args.backup))
         _reload_credentials(context)
     if args.settings:

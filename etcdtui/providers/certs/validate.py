@@ -238,7 +238,10 @@ class _Check:
                 # A broken chain is reported once, not for the gateway again.
                 is_broken = any(not problem.is_renewable for problem in problems)
                 for problem in self._as_gateway():
-                    if problem.is_renewable or not is_broken:
+                    if problem.usage:
+                        # With this usage, the server's certificate could log in, so no renewal adds it.
+                        yield replace(problem, is_renewable=False)
+                    elif problem.is_renewable or not is_broken:
                         yield problem
         elif role.is_peer and member.peer_hosts and others:
             if role is Role.PEER:

@@ -36,6 +36,11 @@ class LocalFiles:
         with self._file(node, path) as file:
             return file.read_bytes() if file.exists() else None
 
+    def read_backup(self, node: str, path: str, backup_id: str) -> bytes | None:
+        with self._file(node, path) as file:
+            backup, _ = _backups(file, backup_id)
+            return backup.read_bytes() if backup.exists() else None
+
     def check_files(self, node: str, paths: Sequence[str]) -> None:
         for path in paths:
             with self._file(node, path) as file:

@@ -18,6 +18,9 @@ class HasNodeFiles(Protocol):
     def read_file(self, node: str, path: str) -> bytes | None:
         """Return the content of a file, or None if it does not exist."""
 
+    def read_backup(self, node: str, path: str, backup_id: str) -> bytes | None:
+        """Return the content that `restore_files` would put back, or None."""
+
     def check_files(self, node: str, paths: Sequence[str]) -> None:
         """Raise an error that names the node and the file if `replace_files` would fail. Changes nothing."""
 

@@ -322,6 +322,7 @@ class SshLeftovers(_Part):
 
 class SshSettings(_Part):
     read_file = _delegate(lambda host: host.files.read)
+    read_backup = _delegate(lambda host: host.files.read_backup)
     check_files = _delegate(lambda host: host.files.check)
     replace_files = _delegate(lambda host: host.files.replace)
     restore_files = _delegate(lambda host: host.files.restore)

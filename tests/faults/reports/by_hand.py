@@ -38,9 +38,10 @@ def _correct_peer_url(world: World) -> None:
     _run(world, "scale 3")
 
 
-def _renew_for_the_gateway(world: World) -> None:
+def _replace_for_the_gateway(world: World) -> None:
     """gRPC waits up to two minutes between its attempts to connect."""
-    _run(world, "certs renew")
+    for node in NODES:
+        world.issue(node, "server")
     wait_until(lambda: not failing_gateways(world), "the gateways reconnect", 180, 5)
 
 
@@ -51,7 +52,7 @@ def _move_proxy_directory(world: World) -> None:
 
 BY_HAND = {
     "proxy_directory_beside_the_member": ("move the directory `proxy`", _move_proxy_directory),
-    "server_certificate_without_client_usage": ("certs renew", _renew_for_the_gateway),
+    "server_certificate_without_client_usage": ("replace it", _replace_for_the_gateway),
     "expired_ca": ("certs rotate-ca", _rotate_ca),
     "each_node_restored_alone": ("restore that snapshot on all nodes", _restore_on_all_nodes),
     "restored_with_default_peer_url": ("recover-quorum", _correct_peer_url),

@@ -7,9 +7,9 @@ expected:
   others:
   - certificate-invalid certs-renew
   - certificate-invalid certs-renew
-  - certificate-breaks-gateway certs-renew
-  - certificate-breaks-gateway certs-renew
-  - certificate-breaks-gateway certs-renew
+  - certificate-breaks-gateway
+  - certificate-breaks-gateway
+  - certificate-breaks-gateway
 
 incident: !incident.Incident
   state: !cluster.ClusterState
@@ -78,7 +78,7 @@ incident: !incident.Incident
         member: n1
         certificate: !facts.Certificate {subject: CN=server, issuer: CN=etcd-ca, names: [127.0.0.1, 192.0.2.1, 192.0.2.2, 192.0.2.3], usages: [serverAuth], not_before: 1798781435.0, not_after: 1830317435.0, is_ca: false, fingerprint: ee41d765701d5a744784757719892bdda1d0debeaea67a68c2f3d2ef1bc6ab02}
         file: /srv/n1/pki/server.crt
-        problems: &id004 [!facts.Problem {text: 'lacks the extended key usage clientAuth, so etcd''s HTTP API fails: its JSON gateway connects to etcd with this certificate', is_fatal: false, is_renewable: true, usage: clientAuth, breaks_gateway: true}]
+        problems: &id004 [!facts.Problem {text: 'lacks the extended key usage clientAuth, so etcd''s HTTP API fails: its JSON gateway connects to etcd with this certificate', is_fatal: false, usage: clientAuth, breaks_gateway: true}]
       - &id008 !facts.CertificateFact
         role: !facts.Role PEER
         member: n1

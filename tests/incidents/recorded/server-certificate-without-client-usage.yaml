@@ -5,7 +5,7 @@ expected:
   - n1
   - n2
   - n3
-  fix: certs-renew
+  manual: replace it, set client-cert-file to a trusted one, or set enable-grpc-gateway to false
   others:
   - version-has-issues
 
@@ -177,7 +177,7 @@ incident: !incident.Incident
         certificate: !facts.Certificate {subject: CN=n1, issuer: CN=etcd-ca, names: [etcd-a.example.test, 192.0.2.11, 127.0.0.1], usages: [serverAuth], not_before: 1796149370.0, not_after: 1833301370.0, is_ca: false, fingerprint: 52a19774d7fdf759d2b331b4c3be368d130b89423e5b9f80f28251999ecdb19a}
         file: /etc/etcd/pki/server.crt
         url: https://192.0.2.11:2379
-        problems: &id011 [!facts.Problem {text: 'lacks the extended key usage clientAuth, so etcd''s HTTP API fails: its JSON gateway connects to etcd with this certificate', is_fatal: false, is_renewable: true, usage: clientAuth, breaks_gateway: true}]
+        problems: &id011 [!facts.Problem {text: 'lacks the extended key usage clientAuth, so etcd''s HTTP API fails: its JSON gateway connects to etcd with this certificate', is_fatal: false, usage: clientAuth, breaks_gateway: true}]
       - &id015 !facts.CertificateFact
         role: !facts.Role SERVER
         member: n2

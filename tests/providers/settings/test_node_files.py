@@ -59,6 +59,7 @@ def test_repeated_replacement_keeps_mode_link_and_first_backup(provider, tmp_pat
     for content in (b"", b"second"):
         provider.replace_files("n1", {"link": content, "new.key": KEY}, "id")
         assert (provider.read_file("n1", "link"), provider.read_file("n1", "new.key")) == (content, KEY)
+    assert [provider.read_backup("n1", path, "id") for path in paths] == [b"old", None]
     assert link.is_symlink()
     assert (real.stat().st_mode & 0o777, new.stat().st_mode & 0o777) == (0o440, 0o600)
 

@@ -35,6 +35,7 @@ HERE = ""
 """The node name of this machine."""
 READ_TIMEOUT = 20.0
 MAX_LISTED = 8
+CLIENT_USAGE = "clientAuth"
 
 
 class InputRefused(UsageError):
@@ -122,6 +123,7 @@ class Inventory:
                 raise layout.refusal
             self._add_member(node, layout)
 
+        self._of_neighbors: set[File] = set()
         self.copies: dict[File, Leaf] = {}
         """The original of each copy that an installer keeps on another node."""
         for node, layout in self.layouts.items():
@@ -152,6 +154,7 @@ class Inventory:
             for cert, key in KEY_OF.items():
                 if cert in files and key in files and files[cert] not in self.leaves:
                     self._add(files[cert], files[key], node, Role.CLIENT)
+                    self._of_neighbors.add(files[cert])
 
     def _add_replicated(self, node: str, layout: TlsLayout) -> None:
         originals = {(file.path, leaf.key.path): leaf for file, leaf in self.leaves.items()}
@@ -229,6 +232,22 @@ class Inventory:
         for node, role in leaf.uses:
             problems += judge(self._members.get(node, members[0]), role, chain, members, now)
         return list(dict.fromkeys(problems))
+
+    def may_repair(self, leaf: Leaf, problem: Problem) -> bool:
+        """Return whether a new certificate should repair a problem. A server's gains no right to log in."""
+        if problem.usage != CLIENT_USAGE:
+            return problem.is_renewable
+
+        roles = {role for _, role in leaf.uses}
+        if any(role.is_peer for role in roles):
+            return problem.is_fatal
+        return Role.SERVER not in roles and leaf.file not in self._of_neighbors
+
+    @property
+    def verifies_clients(self) -> bool:
+        """Whether a certificate may be what admits a client."""
+        members = self._members.values()
+        return any(member.verifies("client") or not member.settings.is_complete for member in members)
 
     def control_plane_certificates(self) -> list[CertificateFact]:
         """Return the certificates of Kubernetes on the members' hosts that etcd's CA did not issue."""

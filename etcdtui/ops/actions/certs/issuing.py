@@ -17,6 +17,7 @@ from etcdtui.ops.actions.certs.inventory import HERE, File, store_directory
 from etcdtui.ops.arguments.certs import NewFiles, NewLeaf, RecordRound, ReplaceLocalFiles
 from etcdtui.ops.engine.executors import Context
 from etcdtui.ops.engine.verifications import CheckResult
+from etcdtui.ops.shared import written_files
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import control_planes, settings_of
@@ -66,12 +67,21 @@ def _new_leaves(node: str, args: NewFiles, context: Context) -> dict[str, bytes]
             files |= {path: _read(provider, leaf.original, path) for path in (leaf.cert, leaf.key)}
             continue
 
+        _require_reviewed(provider, node, leaf)
         pair = _supplied(provider, leaf, *leaf.source) if leaf.source else _issued(provider, node, leaf, args)
         files[leaf.cert] = pair.cert
         if leaf.key:
             is_one_file = leaf.key == leaf.cert
             files[leaf.key] = pair.cert + pair.key if is_one_file else pair.key
     return files
+
+
+def _require_reviewed(provider: Provider, node: str, leaf: NewLeaf) -> None:
+    """Raise NodeError if a supplied certificate would replace one that was installed after the review."""
+    current = load(_read(provider, node, leaf.cert)) if leaf.replaces else []
+    if current and describe(current[0]).fingerprint not in (leaf.replaces, leaf.fingerprint):
+        text = f"{File(node, leaf.cert)} has been replaced since the review"
+        raise NodeError(text, "make a new plan", final=True)
 
 
 def _issued(provider: Provider, node: str, leaf: NewLeaf, args: NewFiles) -> Pair:
@@ -110,8 +120,12 @@ def _supplied(provider: Provider, leaf: NewLeaf, cert: str, key: str) -> Pair:
 
 def _renew_with_kubeadm(node: str, args: NewFiles, context: Context) -> dict[str, bytes]:
     """Let kubeadm replace the files, after a backup."""
-    control_planes(context.provider).kubeadm(node).renew(args.kubeadm, args.paths, args.backup)
-    context.provider.observer.renew_credentials()
+    provider = context.provider
+    control_planes(provider).kubeadm(node).renew(args.kubeadm, args.paths, args.backup)
+
+    renewed = {path: settings_of(provider).read_file(node, path) or b"" for path in args.paths}
+    written_files.remember(provider, args.backup, renewed)
+    provider.observer.renew_credentials()
     return {}
 
 
@@ -154,6 +168,7 @@ def change_here(args: ReplaceLocalFiles, context: Context) -> str:
         result = here.restore_files(name, args.paths, args.backup)
     else:
         files = new_files(HERE, args.args, context)
+        written_files.remember(context.provider, args.backup, files)
         result = f"this profile uses the new files; {here.replace_files(name, files, args.backup)}"
 
     context.provider.observer.renew_credentials()

@@ -227,12 +227,14 @@ def add_repairs(request: Request, inventory: Inventory, sources: Sources) -> lis
             names = [problem.name] if problem.name else []
             # One name that a CA may not certify would invalidate the whole certificate.
             is_permitted = all(permits(link, name) for link in issuers for name in general_names(names))
-            if problem.is_renewable and is_permitted:
+            if inventory.may_repair(leaf, problem) and is_permitted:
                 source.names += names
                 if problem.usage:
                     source.usages += [problem.usage]
                 delay = "; the gateway may need two minutes to reconnect" if problem.breaks_gateway else ""
                 notes.append(effect(f"repairs {file}, which {problem.text}{delay}"))
+            elif problem.usage:
+                notes.append(warning(f"{file} keeps its usages, and still {problem.text}"))
             else:
                 notes.append(warning(f"the current {file} {problem.text}; check it again afterwards"))
 

@@ -7,9 +7,10 @@ from cryptography import x509
 from msgspec import structs
 
 from etcdtui.errors import CannotPlan, UsageError
-from etcdtui.model.notes import Note, Topic, effect, task, warning
+from etcdtui.model.notes import Note, Topic, effect, harm, task, warning
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.actions.certs import neighbors
 from etcdtui.ops.actions.certs.inventory import HERE, File, InputRefused, Leaf, store_directory
 from etcdtui.ops.actions.certs.issuing import Rotation, bundle_file
@@ -132,11 +133,14 @@ class _Planner:
             renew = RENEW.with_option("from", "DIR")
             raise CannotPlan(f"{damaged[0]} is damaged", "first replace it", command=renew)
 
-        notes = []
+        notes: list[Note] = []
         options = RotateOptions.of(request)
         if not self.new and (options.clients_have_bundle or options.clients_have_certs):
-            hint = "to continue one, use the machine and the profile that ran its round 1"
-            notes.append(warning(f"this starts a new rotation; {hint}"))
+            # Its new key could take the place of the key of a rotation that is under way.
+            raise InputRefused(
+                "this would start a new rotation, but the options are for a later round",
+                "to continue one, use the machine and the profile that ran its round 1; else omit them",
+            )
 
         keys = dict[str, list[tuple[str, str]]]()
         new_keys = {old: key for old, new in self.new.items() if (key := inventory.key_of(new))}
@@ -207,7 +211,9 @@ class _Planner:
     def _restart_clients(self, notes: list[Note], when: str) -> Sequence[Step]:
         """Return the steps that make the API servers read the CA file again. Adds the others to `notes`."""
         dependents = read_dependents(self.request.provider, self.inventory.rows)
-        notes += dependents.warnings()
+        # An API server that round 1 does not restart is locked out by round 2.
+        risk = Risk.LOCKOUT if self.round == 1 else None
+        notes += (replace(note, risk=risk) for note in dependents.warnings())
 
         servers = [dependent for dependent in dependents.known if not dependent.is_pod]
         if restarted := labels(server for server in servers if server.can_restart):
@@ -284,7 +290,8 @@ class _Planner:
             if root is not None:
                 subject = sanitize(describe(root).subject, 120)
                 text = "clients that present the old CA as an intermediate are still accepted"
-                notes.append(warning(f"{text}, because {subject} stays trusted"))
+                way = "first remove it from the members' CA files"
+                notes.append(harm(Risk.OPEN_ACCESS, f"{text}, because {subject} stays trusted: {way}"))
         notes += map(warning, self.inventory.other_certificates(self.old, self.inventory.leaves.values()))
 
         steps = [

@@ -9,15 +9,17 @@ from pathlib import Path, PurePath
 from cryptography import x509
 
 from etcdtui.errors import UsageError
-from etcdtui.model.notes import Note, effect, warning
-from etcdtui.model.observed.facts import Role
+from etcdtui.model.notes import Note, effect, harm, warning
+from etcdtui.model.observed.facts import Problem, Role
 from etcdtui.model.text import sanitize
-from etcdtui.ops.actions.certs.inventory import File, InputRefused, Inventory, Leaf, read_public
+from etcdtui.model.waivers import Risk
+from etcdtui.ops.actions.certs.inventory import CLIENT_USAGE, File, InputRefused, Inventory, Leaf, read_public
 from etcdtui.ops.actions.certs.options import RenewOptions
 from etcdtui.ops.arguments.certs import CertificateDiffers, NewLeaf
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Check
 from etcdtui.providers.certs.parse import Chain, alternative_names, describe, is_named, load, public_pem
+from etcdtui.providers.certs.rules import usage_problems
 from etcdtui.suggestions import Option
 
 MAX_FILES = 2000
@@ -78,6 +80,10 @@ def supplied_files(
                 raise InputRefused(f"{name} cannot replace {leaf.file}: it {problem.text}")
             notes.append(warning(f"{name} {problem.text}"))
 
+        if _gains_login(inventory, leaf, chain[0], known):
+            text = f"{name} can log in to etcd as a client, unlike {leaf.file}"
+            notes.append(harm(Risk.OPEN_ACCESS, f"{text}: have it issued only for serverAuth"))
+
         added = [problem.text for problem in inventory.problems(leaf, chain, None) if problem not in known]
         if public != public_pem(chain[0]):
             raise InputRefused(f"{name} has a key of its own, but {leaf.key} also serves another certificate")
@@ -85,8 +91,11 @@ def supplied_files(
         guards += [Check.of(CertificateDiffers(f"{name} {text}")) for text in reasons]
 
         source = (str(path), str(key))
-        fingerprint = describe(chain[0]).fingerprint
-        sources[leaf.file] = NewLeaf(leaf.file.path, leaf.key.path, source=source, fingerprint=fingerprint)
+        new = describe(chain[0]).fingerprint
+        old = describe(leaf.chain[0]).fingerprint if leaf.chain else ""
+        sources[leaf.file] = NewLeaf(
+            leaf.file.path, leaf.key.path, source=source, fingerprint=new, replaces=old
+        )
 
     for other in inventory.leaves.values():
         if other.file in sources or not other.chain:
@@ -141,6 +150,18 @@ def _best_match(
 def _mentions(path: str, name: str) -> bool:
     """Return whether a path has a name as a whole word: ``n1`` is in ``n1_peer.pem``, not in ``n10.pem``."""
     return re.search(rf"(?<![^\W_]){re.escape(name)}(?![^\W_])", path) is not None
+
+
+def _gains_login(inventory: Inventory, leaf: Leaf, new: x509.Certificate, known: Sequence[Problem]) -> bool:
+    """Return whether a certificate for servers only is replaced by one that etcd accepts from clients."""
+    if not leaf.chain or not inventory.verifies_clients:
+        return False
+
+    was_rejected = any(usage_problems(leaf.chain[0], CLIENT_USAGE))
+    is_needed = any(
+        problem.usage == CLIENT_USAGE and inventory.may_repair(leaf, problem) for problem in known
+    )
+    return was_rejected and not is_needed and not any(usage_problems(new, CLIENT_USAGE))
 
 
 def _differences(leaf: Leaf, new: x509.Certificate) -> Iterator[str]:

@@ -96,7 +96,14 @@ class Files:
 
     def read(self, path: str) -> bytes | None:
         """Return the content of a file, or None if it does not exist."""
-        present, _, content = self._script(READ, [], [path]).partition("\n")
+        return self._read(path)
+
+    def read_backup(self, path: str, backup_id: str) -> bytes | None:
+        """Return the content that `restore` would put back, or None."""
+        return self._read(path, f".before-{backup_id}")
+
+    def _read(self, path: str, *ending: str) -> bytes | None:
+        present, _, content = self._script(READ, ending, [path]).partition("\n")
         return base64.b64decode(content) if present else None
 
     def check(self, paths: Sequence[str]) -> None:

@@ -25,6 +25,8 @@ READ = Script(
     WRITER,
     r"""
 set -e
+# With an ending before the path, it reads the file of that name next to the link's target.
+if [ $# = 2 ]; then file=$(real "$2"); set -- "$file$1"; fi
 exists "$1" || exit 0
 echo present; base64 < "$1"
 """,

@@ -7,7 +7,7 @@ import pytest
 
 from etcdtui.ops.actions.certs import issuing
 from etcdtui.providers.base import Provider, Timeouts
-from etcdtui.providers.certs.parse import load
+from etcdtui.providers.certs.parse import describe, load
 from etcdtui.providers.ssh.host.host import Host
 from tests.ops.actions.certs.clusters import NAMES, running, write_pair
 from tests.ops.actions.certs.support import DAY, Authority, run
@@ -115,17 +115,53 @@ def test_ports_are_checked_if_the_hosts_are_probed_late(cluster):
     assert all(f":{port}" in served for ports in cluster.ports.values() for port in ports), output
 
 
-def test_member_that_does_not_serve_its_new_certificate_is_rolled_back(cluster, monkeypatch):
-    before, real = cluster.files(), issuing.handshake
+def fail_renewal_on_n2(cluster, monkeypatch):
+    real = issuing.handshake
     stuck = f":{cluster.ports['n2'][1]}"
     monkeypatch.setattr(Provider, "timeouts", Timeouts(new_certificate=0.0))
     monkeypatch.setattr(
         issuing, "handshake", lambda provider, url: b"" if stuck in url else real(provider, url)
     )
     assert "rolled back" in cluster.certs("renew", "--yes", code=1)
+
+
+def test_member_that_does_not_serve_its_new_certificate_is_rolled_back(cluster, monkeypatch):
+    before = cluster.files()
+    fail_renewal_on_n2(cluster, monkeypatch)
     assert {file.parent.name for file, text in cluster.files().items() if text != before[file]} == {"n1"}
+
+    renewed = cluster.files()
+    write_pair(cluster.root / "n1/server", cluster.ca.issue("n1-server", NAMES, 900 * DAY))
+    refused = run(cluster.cli, "undo", "p", "--yes", code=3)
+    assert "has been replaced since" in refused and "n1/server.pem" in refused and "as-expected" in refused
+
+    for file, text in renewed.items():
+        file.write_text(text)
     run(cluster.cli, "undo", "p", "--yes")
     assert cluster.files() == before
+
+
+def test_undo_puts_back_an_expired_certificate_only_with_a_waiver(cluster, monkeypatch):
+    write_pair(cluster.root / "n1/peer", cluster.ca.issue("n1-peer", NAMES, -DAY))
+    before = cluster.files()
+    fail_renewal_on_n2(cluster, monkeypatch)
+    assert "with expired ones" in run(cluster.cli, "undo", "p", "--yes", code=3)
+    assert cluster.files() != before
+    cluster.cli("undo", "p", "--yes", "--waive=certs-valid")
+    assert cluster.files() == before
+
+
+def test_server_certificate_does_not_become_a_login(cluster, tmp_path):
+    def usages():
+        return describe(load((cluster.root / "n1/server.pem").read_bytes())[0]).usages
+
+    write_pair(cluster.root / "n1/server", cluster.ca.issue("root", NAMES, 90 * DAY, ["server"]))
+    assert "keeps its usages" in cluster.certs("renew", "--yes", "--only=n1")
+    assert usages() == ("serverAuth",)
+
+    supply(cluster, tmp_path)
+    assert "access-kept" in cluster.certs("renew", "--yes", f"--from={tmp_path}", code=3)
+    assert usages() == ("serverAuth",)
 
 
 def test_rotation_waits_for_the_operator_before_rounds_two_and_three(tmp_path):
@@ -148,10 +184,11 @@ def test_rotation_waits_for_the_operator_before_rounds_two_and_three(tmp_path):
 
 @pytest.mark.long
 def test_renewal_repairs_missing_names_and_usages(cluster):
-    write_pair(cluster.root / "n1/server", cluster.ca.issue("n1", ["localhost"], 90 * DAY, ["server"]))
+    write_pair(cluster.root / "n1/server", cluster.ca.issue("n1", ["localhost"], 90 * DAY))
+    write_pair(cluster.root / "n1/peer", cluster.ca.issue("n1", ["localhost"], 90 * DAY, ["server"]))
     write_pair(cluster.root / "n2/peer", cluster.ca.issue("n2", ["old"], 90 * DAY, ["client"]))
     review = cluster.certs("renew", "--dry-run")
-    for file, usage in (("n1/server", "clientAuth"), ("n2/peer", "serverAuth")):
+    for file, usage in (("n1/peer", "clientAuth"), ("n2/peer", "serverAuth")):
         start = f"repairs {file[:2]}:{cluster.root}/{file}.pem, which"
         assert f"{start} lacks the extended key usage {usage}" in review
         assert f"{start} is not valid for 127.0.0.1" in review

@@ -55,9 +55,13 @@ class Reconfiguration:
         del node
         kind, name, key = path.split("/", 2)
         text = _contents(kind, self._client.reader().api.find(self._url(kind, name)) or {}).get(key)
-        if text is None:
-            return None
-        return base64.b64decode(text) if kind == "secret" else text.encode()
+        return _decoded(kind, text)
+
+    def read_backup(self, node: str, path: str, backup_id: str) -> bytes | None:
+        del node
+        kind, name, key = path.split("/", 2)
+        data = self._client.reader().api.find(self._url(kind, name))
+        return _decoded(kind, _backup(kind, data, backup_id).get(key)) if data else None
 
     def check_files(self, node: str, paths: Sequence[str]) -> None:
         for kind, name in _by_object(dict.fromkeys(paths)):
@@ -229,6 +233,12 @@ def _shown(path: str, text: str | None) -> str:
     fields = json.loads(text)
     variables = (f"{entry['name']}={entry.get('value', '(valueFrom)')}" for entry in fields["env"])
     return "\n".join((*command_of(fields), *variables))
+
+
+def _decoded(kind: str, text: str | None) -> bytes | None:
+    if text is None:
+        return None
+    return base64.b64decode(text) if kind == "secret" else text.encode()
 
 
 def _by_object(contents: Contents) -> dict[tuple[str, str], dict[str, str | None]]:
