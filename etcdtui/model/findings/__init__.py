@@ -10,6 +10,7 @@ from functools import lru_cache
 
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings import (
+    access,
     availability,
     certificates,
     consistency,
@@ -142,6 +143,7 @@ _CHECKS: tuple[_Check, ...] = (
     settings.settings,
     settings.permissions,
     settings.compaction,
+    access.open_ports,
     consistency.identity,
     consistency.revisions,
     placement.voter_count,

@@ -182,6 +182,7 @@ class Code(StrEnum):
     VOTERS_SHARE_MACHINE = "voters-share-machine", "placement"
     DATA_IN_MEMORY = "data-in-memory", "durability"
     NOT_HARDENED = "not-hardened", "initial state"
+    OPEN_TO_NETWORK = "open-to-network", "access"
     VERSION_HAS_ISSUES = "version-has-issues", "known issues", "or gets no more patches"
     VERSIONS_DIFFER = "versions-differ", "version skew"
     VERSIONS_TOO_FAR_APART = "versions-too-far-apart", "version skew", "more than one minor version"

@@ -65,7 +65,7 @@ _BY_FATE: dict[Fate, tuple[str, ...]] = {
     Fate.NONE: (
         "HTTP API", "file permissions", "refused requests", "database size", "compaction", "snapshots",
         "alerts", "fragmentation", "slow watchers", "restore", "placement", "initial state", "known issues",
-        "durability", "number of voters", Code.QUOTAS_DIFFER, Code.CERTIFICATE_EXPIRING,
+        "access", "durability", "number of voters", Code.QUOTAS_DIFFER, Code.CERTIFICATE_EXPIRING,
         Code.CERTIFICATE_BREAKS_GATEWAY,
     ),
 }  # fmt: skip

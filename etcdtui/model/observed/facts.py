@@ -239,6 +239,10 @@ class ClusterFacts:
     """Unix time since which no certificate has had a fatal problem; None while one has."""
     storage: Mapping[str, NodeStorage] = field(default_factory=dict)
     """By the name of the node. Only for hosts that can be reached."""
+    open_client_ports: tuple[str, ...] = ()
+    """The members whose client port other machines can use without a certificate or a login."""
+    open_peer_ports: tuple[str, ...] = ()
+    """The same for the peer port, which never needs a login."""
 
     def unchecked_lines(self, members: Container[str] | None = None) -> list[tuple[str, str]]:
         """Return the check and a text like ``n1, n2: reason`` for each reason, for all or some members."""

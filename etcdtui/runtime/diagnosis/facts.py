@@ -10,6 +10,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NotPermitted
 from etcdtui.etcd.kubernetes import COMPACTION_KEY
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.findings.access import Port, without_certificate
 from etcdtui.model.findings.settings import uncompacted_history
 from etcdtui.model.observed.facts import CertificateFact, ClusterFacts, Role
 from etcdtui.model.state.events import Severity
@@ -47,6 +48,7 @@ class FactsWatcher:
         self._state = session.state()
         self._credential_files = self._credential_stamp()
         self._read_state: object = None
+        self._has_seen_auth = False
         self._turns = itertools.count()
         self._read_at = self._checked_at = time.monotonic()
 
@@ -91,6 +93,7 @@ class FactsWatcher:
         valid_since = None if _has_invalid_certificate(facts, now) else self._facts.valid_since or now
         storage = {} if reading.cancelled() else reading.result()
         compacts = self._is_kubernetes(state)
+        facts = self._with_open_ports(facts, state)
         self._last = replace(facts, valid_since=valid_since, kubernetes_compacts=compacts, storage=storage)
         self._publish(self._facts.condensed(now))
         return self._facts
@@ -144,6 +147,23 @@ class FactsWatcher:
             self._credential_files = stamp
             with suppress(EtcdtuiError):
                 self._provider.observer.renew_credentials()
+
+    def _with_open_ports(self, facts: ClusterFacts, state: ClusterState) -> ClusterFacts:
+        clients = without_certificate(state, facts, Port.CLIENT)
+        if clients and not self._lacks_auth(state):
+            clients = ()
+        peers = without_certificate(state, facts, Port.PEER)
+        return replace(facts, open_client_ports=clients, open_peer_ports=peers)
+
+    def _lacks_auth(self, state: ClusterState) -> bool:
+        """Return whether authentication is known to be off. If it is on, asking counts as a failed login."""
+        leader = state.leader_row
+        if self._has_seen_auth or leader is None:
+            return False
+        with suppress(EtcdtuiError):
+            self._has_seen_auth = self._reader_of(leader.endpoint).auth_is_on(HANDSHAKE_TIMEOUT)
+            return not self._has_seen_auth
+        return False
 
     def _is_kubernetes(self, state: ClusterState) -> bool | None:
         """Return whether kube-apiserver compacts the store. Only asks if the store looks uncompacted."""
