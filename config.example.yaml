@@ -220,14 +220,15 @@ profiles:
       # discovery_token: the-new-one
       # --initial-cluster-token. Default: derived from profile name and members.
       # token: etcd-2026
-      # none, generated (with its own CA), provided (your certificates) or auto (self-signed, for tests).
+      # generated (with its own CA; the default), provided (your certificates), auto (self-signed, for tests),
+      # or none: anyone who reaches the ports can use them.
       tls: generated
       # provided:
       #   {ca: pki/ca.pem, cert: "pki/{name}.pem", key: "pki/{name}-key.pem",
       #    peer_ca: pki/ca.pem, peer_cert: "pki/{name}.pem", peer_key: "pki/{name}-key.pem"}
       # true: create the root user and enable authentication.
       auth: false
-      # Other etcd settings, for all members.
+      # Other etcd settings, for all members. A new cluster keeps 8 hours of history by default.
       settings: {quota-backend-bytes: 8589934592, auto-compaction-retention: "1h"}
 
   # --- kube: a StatefulSet in Kubernetes ---
@@ -268,7 +269,7 @@ profiles:
       pod_anti_affinity: preferred
       # User ID in the pod; 0 if the volumes belong to root.
       run_as_user: 1000
-      # none, generated, or provided: with server and peer Secrets that contain ca.crt, tls.crt and tls.key.
+      # generated (default), none, or provided: with server and peer Secrets that have ca.crt, tls.crt, tls.key.
       tls: generated
       # secrets: [etcd-server, etcd-peer]
       auth: false

@@ -180,6 +180,7 @@ def write_profile(root: Path, config: Path, tarball: Path) -> tuple[tuple[object
     bootstrap = {
         "members": members, "run": "process", "release": {"version": release(), "tarball": str(tarball)},
         "data_dir": f"{root}/data/{{name}}", "config_dir": f"{root}/etc", "install_dir": f"{root}/opt",
+        "tls": "none",
     }  # fmt: skip
     hosts = [member["host"] for member in members]
     profile = {

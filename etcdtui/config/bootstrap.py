@@ -66,7 +66,8 @@ def _read[Plan: (HostsBootstrap, KubeBootstrap)](places: Mapping[str, Tree], pla
         place, _, key = setting.key.rpartition(".")
         return _value(places[place], key, setting) if place in places else setting.default
 
-    return replace(filled(plan, value), settings=_settings(places[""]))
+    section = places[""]
+    return replace(filled(plan, value), settings=_settings(section), is_tls_implied=not section.has("tls"))
 
 
 def _value(tree: Tree, key: str, setting: About) -> Any:
@@ -157,7 +158,8 @@ def section_of(plan: Any) -> dict[str, Any]:
     """Convert a plan or one of its members to a config mapping, omitting most default values."""
     values = {}
     for setting, value in settings_of(plan):
-        if setting.key != "release.source" and (setting.saved or value != setting.default):
+        is_implied = setting.key == "release.source" or (setting.key == "tls" and plan.is_tls_implied)
+        if not is_implied and (setting.saved or value != setting.default):
             key = f"release.{plan.release.source}" if setting.key == "release.where" else setting.key
             values[key] = _plain(setting, value)
     return nested(values)

@@ -99,11 +99,13 @@ def test_version_comes_from_the_name_of_the_tarball(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("values", "host", "expected"),
     [
-        ({}, "etcd-a", "listens on 0.0.0.0"),
-        ({}, "10.0.0.1", "anyone who can reach the members"),
-        ({"kind": "kubernetes"}, "", "any pod"),
-        ({}, "127.0.0.1", ""),
-        ({"tls": "generated"}, "etcd-a", ""),
+        ({"tls": "none"}, "etcd-a", "listens on 0.0.0.0"),
+        ({"tls": "none"}, "10.0.0.1", "anyone who can reach the members"),
+        ({"tls": "none", "kind": "kubernetes"}, "", "any pod"),
+        ({"tls": "none", "auth": "yes"}, "etcd-a", "the peer port, which needs no login"),
+        ({"tls": "none"}, "127.0.0.1", ""),
+        ({}, "etcd-a", ""),
+        ({"kind": "kubernetes"}, "", ""),
         ({"auth": "yes"}, "etcd-a", ""),
     ],
 )
@@ -145,3 +147,8 @@ def test_default_image_asks_for_a_helper_image_and_the_profile_gets_it() -> None
     assert advice() == [False]
     assert advice(helper_image="busybox") == advice(image="example.net/etcd:v3.6.17") == []
     assert Draft({"kind": "kubernetes", "helper_image": "busybox"}).mapping()["helper_image"] == "busybox"
+
+
+@pytest.mark.parametrize("kind", ["hosts", "kubernetes"])
+def test_wizard_saves_generated_certificates_by_default(kind: str) -> None:
+    assert Draft({"kind": kind}, ROWS).mapping()["bootstrap"]["tls"] == "generated"

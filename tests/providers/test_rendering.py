@@ -134,7 +134,7 @@ def test_manifests_are_consistent_with_each_other() -> None:
 
 
 def test_bootstrap_refuses_incompatible_changes_to_existing_pods() -> None:
-    three = KubeBootstrap()
+    three = KubeBootstrap(tls=Tls.NONE)
 
     def files(plan: KubeBootstrap, *, bootstrapped: bool) -> dict[str, str]:
         return dict(Manifests(plan, "etcd", "kv").config_map(bootstrapped=bootstrapped)["data"])

@@ -2,6 +2,7 @@
 
 import argparse
 import contextlib
+import secrets
 import shlex
 import sys
 from collections.abc import Iterator, Sequence
@@ -19,8 +20,8 @@ from etcdtui.config.profiles import DEMO, Config, EndpointsProfile, Profile
 from etcdtui.config.remote import KubeProfile, SshProfile
 from etcdtui.config.writer import as_yaml, check_writable, save, saved_keys, with_profile
 from etcdtui.debug_log import suppress
-from etcdtui.errors import ConfigError, ProviderError, UsageError
-from etcdtui.model.bootstrap.plan import Discovery, HostsBootstrap, Tls, problems, sentence
+from etcdtui.errors import ConfigError, EtcdtuiError, ProviderError, UsageError
+from etcdtui.model.bootstrap.plan import Discovery, HostsBootstrap, KubeBootstrap, Tls, problems, sentence
 from etcdtui.model.settings import etcd_config
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.actions.access import auth
@@ -41,21 +42,23 @@ CONNECT_TIMEOUT = 15.0
 """Timeout in seconds for connecting to all hosts. The preflight checks report any that are not connected."""
 
 
-def render(profile: Profile, *, bootstrapped: bool = False, only: str = "") -> str:
+def render(profile: Profile, *, bootstrapped: bool = False, only: str = "", is_unique: bool = False) -> str:
     """Return the host files or Kubernetes manifests of a profile. Private keys are never included.
 
     Args:
         bootstrapped: render them in their state after the bootstrap.
         only: select one manifest, such as ``service/etcd-client``. Empty for all.
+        is_unique: give the cluster a token of its own, as a bootstrap does, unless the profile has one.
 
     Raises UsageError if the profile has no `bootstrap` section or the manifest does not exist.
     """
     if isinstance(profile, KubeProfile) and profile.bootstrap is not None:
-        return _manifests(profile, bootstrapped, only)
+        return _manifests(profile, bootstrapped, only, is_unique)
     if isinstance(profile, SshProfile) and profile.bootstrap is not None:
         if only:
             raise UsageError("--only requires a profile of kind kube")
-        return "\n".join(_hosts(profile.name, profile.bootstrap, bootstrapped))
+        plan = _with_own_token(profile.bootstrap, profile.name) if is_unique else profile.bootstrap
+        return "\n".join(_hosts(profile.name, plan, bootstrapped))
     if isinstance(profile, KubeProfile | SshProfile):
         hint = "add one; config.example.yaml describes its keys"
         raise UsageError(f"profile {profile.name} has no `bootstrap` section", hint)
@@ -63,10 +66,47 @@ def render(profile: Profile, *, bootstrapped: bool = False, only: str = "") -> s
     raise UsageError(text, "use kind ssh or kube")
 
 
-def _manifests(profile: KubeProfile, bootstrapped: bool, only: str) -> str:
+def _with_own_token[Plan: (HostsBootstrap, KubeBootstrap)](plan: Plan, cluster: str) -> Plan:
+    token = etcd_config.unique_token(etcd_config.token_of(plan, cluster), secrets.randbits(32))
+    return replace(plan, token=plan.token or token)
+
+
+def _as_it_exists(profile: KubeProfile | SshProfile, *, must_exist: bool) -> KubeProfile | SshProfile:
+    """If a profile does not name `tls`, look whether its cluster exists, and return it as it applies there.
+
+    Raises UsageError if the cluster must exist and is not found: a guess could turn its TLS on or off.
+    """
+    if profile.bootstrap is None or not profile.bootstrap.is_tls_implied:
+        return profile
+
+    with suppress(EtcdtuiError), contextlib.closing(_open_without_login(profile)) as provider:
+        assert provider.bootstrap is not None  # noqa: S101  # the profile has a plan
+        provider.observer.connect(CONNECT_TIMEOUT)
+        if provider.bootstrap.is_set_up():
+            boot: Any = replace(provider.bootstrap.boot, auth=profile.bootstrap.auth)
+            return replace(profile, bootstrap=boot)
+
+    if must_exist:
+        text = f"profile {profile.name} does not name `tls`, and its cluster was not found"
+        raise UsageError(text, "add `tls: generated` or `tls: none` to its `bootstrap` section")
+    return profile
+
+
+def _open_without_login(profile: Profile, prompter: Prompter | None = None) -> Provider:
+    """Open a provider without an etcd user, because a bootstrap enables authentication only at the end."""
+    if isinstance(profile, SshProfile) and profile.bootstrap is not None:
+        profile = replace(profile, etcd_user="", bootstrap=replace(profile.bootstrap, auth=False))
+    elif isinstance(profile, KubeProfile) and profile.bootstrap is not None:
+        profile = replace(profile, user="", bootstrap=replace(profile.bootstrap, auth=False))
+    return open_provider(profile, prompter=prompter)
+
+
+def _manifests(profile: KubeProfile, bootstrapped: bool, only: str, is_unique: bool) -> str:
     assert profile.bootstrap is not None  # noqa: S101  # checked by the caller
     namespace = profile.namespace or namespace_of(profile.context, profile.kubeconfig) or NAMESPACE
     builder = Manifests(profile.bootstrap, profile.statefulset or DEFAULT_STATEFULSET_NAME, namespace)
+    if is_unique:
+        builder = replace(builder, plan=_with_own_token(builder.plan, builder.cluster))
 
     objects = {
         f"{o['kind']}/{o['metadata']['name']}".lower(): o for o in builder.all(bootstrapped=bootstrapped)
@@ -188,7 +228,7 @@ class CliWizardBackend:
         connection = {key: value for key, value in draft.mapping().items() if key != "bootstrap"}
         if self._provider is None or connection != self._connection:
             self.close()
-            self._provider = self._open(draft.profile())
+            self._provider = _open_without_login(draft.profile(), self._prompter)
             self._connection = connection
             if draft.kind == HOSTS:
                 # Ignore errors here, because the preflight results report unreachable hosts.
@@ -199,20 +239,12 @@ class CliWizardBackend:
         provider.bootstrap.replan(draft.plan())
         return provider.bootstrap.preflight()
 
-    def _open(self, profile: Profile) -> Provider:
-        """Open a provider without an etcd user, because authentication is enabled only at the end."""
-        if isinstance(profile, SshProfile) and profile.bootstrap is not None:
-            profile = replace(profile, etcd_user="", bootstrap=replace(profile.bootstrap, auth=False))
-        elif isinstance(profile, KubeProfile) and profile.bootstrap is not None:
-            profile = replace(profile, user="", bootstrap=replace(profile.bootstrap, auth=False))
-        return open_provider(profile, prompter=self._prompter)
-
     def preview(self, draft: Draft) -> Sequence[tuple[str, str]]:
         """Return the profile, the steps with their calls, and all files or manifests."""
         profile = with_profile(
             Path(self.file), draft.name, draft.mapping(), replace=draft.extends_profile
         ).profile
-        with contextlib.closing(self._open(profile)) as provider:
+        with contextlib.closing(_open_without_login(profile, self._prompter)) as provider:
             assert provider.bootstrap is not None  # noqa: S101  # the profile has a plan
             steps = provider.bootstrap.bootstrap_steps()
         calls = [(step.title, step.operation.summary) for step in steps]
@@ -244,7 +276,9 @@ def render_command(args: argparse.Namespace) -> int:
         sys.stdout.write(cronjob.render(args))
         return 0
     profile = by_name(args.profile, read_config(args))
-    text = render(profile, bootstrapped=args.existing, only=args.only)
+    if isinstance(profile, KubeProfile | SshProfile):
+        profile = _as_it_exists(profile, must_exist=args.existing)
+    text = render(profile, bootstrapped=args.existing, only=args.only, is_unique=not args.existing)
     if isinstance(profile, KubeProfile | SshProfile) and profile.bootstrap is not None:
         for problem in problems(profile.bootstrap):
             print_error(f"warning: {sentence(problem)}")

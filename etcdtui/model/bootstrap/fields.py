@@ -104,7 +104,7 @@ def settings_of(plan: Any) -> Iterator[tuple[About, Any]]:
         value = getattr(plan, field.name)
         if field.name in described:
             yield described[field.name], value
-        else:
+        elif dataclasses.is_dataclass(value):
             yield from settings_of(value)
 
 
@@ -113,6 +113,8 @@ def filled[Plan](plan: type[Plan], value_of: Callable[[About], Any]) -> Plan:
     described = _described(cast(Any, plan))
     values = {}
     for field in dataclasses.fields(cast(Any, plan)):
-        about = described.get(field.name)
-        values[field.name] = value_of(about) if about else filled(type(field.default), value_of)
+        if about := described.get(field.name):
+            values[field.name] = value_of(about)
+        elif dataclasses.is_dataclass(field.default):
+            values[field.name] = filled(type(field.default), value_of)
     return plan(**values)

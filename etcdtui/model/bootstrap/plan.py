@@ -3,7 +3,7 @@
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from typing import Annotated
 
@@ -22,12 +22,16 @@ Setting = str | int | bool
 """The value of a setting in etcd's configuration file."""
 CLIENT_TLS = "client-transport-security"
 PEER_TLS = "peer-transport-security"
+PEER_URLS = "initial-advertise-peer-urls"
 GENERATED_SETTINGS = frozenset({
     "name", "data-dir", "listen-client-urls", "listen-peer-urls", "advertise-client-urls",
     "initial-advertise-peer-urls", "initial-cluster", "initial-cluster-state", "initial-cluster-token",
     "discovery", "discovery-srv", "discovery-config", CLIENT_TLS, PEER_TLS,
 })  # fmt: skip
 """Settings that are generated from the member table."""
+_COMPACTION_MODE = "auto-compaction-mode"
+COMPACTION = {_COMPACTION_MODE: "periodic", "auto-compaction-retention": "8h"}
+"""The defaults for a new cluster. Without them, etcd keeps all history until it rejects writes."""
 
 
 class Discovery(StrEnum):
@@ -177,13 +181,18 @@ class Bootstrap:
     """Settings common to all new clusters."""
 
     tls: Annotated[Tls, About(
-        "TLS", "generated: own CA; provided: your certificates; auto: self-signed, for tests")] = Tls.NONE
+        "TLS", "generated: own CA; provided: your files; auto: for tests; none: open to all",
+        saved=True)] = Tls.GENERATED
     auth: Annotated[bool, About(
         "Authentication", "create the root user and enable authentication")] = False
     token: Annotated[str, About(
         "", "`--initial-cluster-token`; default: derived from profile name and members", "a word")] = ""
     settings: Annotated[Mapping[str, Setting], About(
         "", "other settings of etcd, for all members")] = field(default_factory=dict)
+    is_tls_implied: bool = field(default=False, compare=False)
+    """Whether the profile does not name `tls`. See `for_existing`."""
+    implied_settings: tuple[str, ...] = tuple(COMPACTION)
+    """The keys of `COMPACTION` that apply."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -247,6 +256,27 @@ class KubeBootstrap(Bootstrap):
     cluster_domain: Annotated[str, About(
         "", "DNS domain of the Kubernetes cluster", "a domain")] = "cluster.local"
 # fmt: on
+
+
+def for_existing[Plan: Bootstrap](plan: Plan, member: Mapping[str, object]) -> Plan:
+    """Return the plan without the defaults that its existing cluster lacks. They are only for new clusters.
+
+    Args:
+        member: the settings of one of its members; empty if the cluster does not exist.
+    """
+    if not member:
+        return plan
+
+    is_plain = str(member.get(PEER_URLS, "")).startswith("http://")
+    tls = Tls.NONE if plan.is_tls_implied and is_plain else plan.tls
+    return replace(plan, tls=tls, implied_settings=tuple(name for name in COMPACTION if name in member))
+
+
+def other_settings(plan: Bootstrap) -> dict[str, Setting]:
+    """Return the settings of the profile, with the defaults that go with them."""
+    is_periodic = plan.settings.get(_COMPACTION_MODE, "periodic") == "periodic"
+    defaults = {name: COMPACTION[name] for name in plan.implied_settings if is_periodic}
+    return {**defaults, **plan.settings}
 
 
 def bare_host(text: str) -> str:
@@ -332,8 +362,8 @@ def _common(plan: Bootstrap) -> Iterator[Problem]:
 
 
 def exposure(plan: Bootstrap) -> tuple[Problem, ...]:
-    """Return a warning if other machines can use the cluster without a certificate or a password."""
-    if plan.tls is not Tls.NONE or plan.auth:
+    """Return a warning if other machines can use the cluster without a certificate."""
+    if plan.tls not in (Tls.NONE, Tls.AUTO):
         return ()
 
     who = "any pod that can reach the members"
@@ -345,7 +375,11 @@ def exposure(plan: Bootstrap) -> tuple[Problem, ...]:
         if None in addresses:
             who = "etcd listens on 0.0.0.0, and anyone who can reach the hosts"
 
-    return (Problem("tls", f"without TLS or a login, {who} can read and change all keys", hard=False),)
+    lack = "without TLS" if plan.tls is Tls.NONE else "with unverified certificates"
+    reach = "can use the peer port, which needs no login" if plan.auth else "can read and change all keys"
+    if plan.tls is Tls.NONE and not plan.auth:
+        lack += " or a login"
+    return (Problem("tls", f"{lack}, {who} {reach}", hard=False),)
 
 
 # -- hosts -------------------------------------------------------------------------------------

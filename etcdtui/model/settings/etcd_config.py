@@ -18,6 +18,7 @@ from etcdtui.model.bootstrap.plan import (
     KubeBootstrap,
     MemberPlan,
     Tls,
+    other_settings,
 )
 from etcdtui.model.settings.setting import FILE_KEYS
 from etcdtui.model.state.advertised import parse_ip
@@ -125,7 +126,7 @@ def host_settings(
         "logger": "zap",
         **_transports(plan.tls, tls_dir(plan, member), tls_dir(plan, member)),
     }
-    return {**out, **plan.settings}
+    return {**out, **other_settings(plan)}
 
 
 def _discovery(plan: HostsBootstrap, cluster: str) -> dict[str, Any]:
@@ -210,7 +211,7 @@ def pod_settings(
     for transport, kind in ((CLIENT_TLS, "server"), (PEER_TLS, "peer")):
         if transport in out:
             out[transport] |= _secret_files(f"{KUBE_TLS}/{kind}")
-    return {**out, **plan.settings}
+    return {**out, **other_settings(plan)}
 
 
 def _secret_files(folder: str) -> dict[str, str]:

@@ -121,6 +121,9 @@ def _no_other_cluster(args: NoOtherCluster, state: ClusterState) -> Answer:
     if not state.members_known:
         return Pass("no cluster is running there")
     known = [*args.peers, *(args.grown or ())]
+    if not state.answers:
+        # A console still has the member list of a plain cluster that it has torn down.
+        known += [url.replace("https://", "http://", 1) for url in known]
     unknown = [m for m in state.members if not any(_matches_any(url, known) for url in m.peer_urls)]
     if not unknown:
         return Pass("the running cluster belongs to this plan")
@@ -198,11 +201,9 @@ def plan_bootstrap(request: Request) -> Plan:
     if provider.wants_users():
         steps += _users(request)
     cluster = f"{sanitize(request.state.name)}: {plural(len(provider.member_names()), 'member')}"
-    boot = provider.profile.bootstrap
-    remedy = 'set "TLS" in the wizard, or `tls` in the profile, to generated'
-    exposures = exposure(boot) if boot else ()
+    remedy = 'for a new cluster, set "TLS" in the wizard, or `tls` in the profile, to generated'
     notes = (
-        *(warning(f"{problem.text}: {remedy}") for problem in exposures),
+        *(warning(f"{problem.text}: {remedy}") for problem in exposure(provider.boot)),
         effect("existing files and data are never overwritten"),
         *map(effect, provider.advice()),
         suggestion("save a first snapshot", Command("snapshot save")),
@@ -246,8 +247,8 @@ def plan_destroy(request: Request) -> Plan:
     data = DestroyOptions.of(request).data
     if data not in (KEEP, DELETE):
         raise UsageError(f"data: expected {KEEP} or {DELETE}, got {sanitize(data, 40)!r}")
-    no_other_cluster = NoOtherCluster(provider.peer_urls(), provider.additional_peer_urls())
     teardown = provider.teardown_steps(delete=data == DELETE)
+    no_other_cluster = NoOtherCluster(provider.peer_urls(), provider.additional_peer_urls())
     steps = tuple(_removal_step(step, no_other_cluster, NameTyped()) for step in teardown)
     _refuse_other_clusters(no_other_cluster, request.state)
     name = sanitize(request.state.name)

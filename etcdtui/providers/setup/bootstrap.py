@@ -6,7 +6,7 @@ from typing import Any, Protocol
 
 from etcdtui.config.remote import KubeProfile, SshProfile
 from etcdtui.errors import ProviderError
-from etcdtui.model.bootstrap.plan import GENERATED_SETTINGS
+from etcdtui.model.bootstrap.plan import GENERATED_SETTINGS, Bootstrap
 from etcdtui.model.notes import Note
 from etcdtui.model.settings.config_file import load_or_empty
 from etcdtui.model.settings.etcd_config import Settings
@@ -68,6 +68,13 @@ class Bootstrappable(Protocol):
 
     @property
     def profile(self) -> KubeProfile | SshProfile: ...
+
+    @property
+    def boot(self) -> Bootstrap:
+        """The plan, as it applies to the cluster that was found so far. See `for_existing`."""
+
+    def is_set_up(self) -> bool:
+        """Return whether a member of the planned cluster has been found. Must not block."""
 
     def planned_nodes(self) -> tuple[str, ...]:
         """Return the nodes of the planned members. A host without etcd is not a node of the cluster yet."""

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from etcdtui.errors import NodeError
-from etcdtui.model.bootstrap.plan import Discovery, DiscoveryConfig, HostsBootstrap, Tls
+from etcdtui.model.bootstrap.plan import Discovery, DiscoveryConfig, HostsBootstrap
 from etcdtui.ops.engine.plan import Outcome
 from tests.labs.hosts.bare import DOMAIN, LEFT, assert_laid, bare, console, plan_for, tarball, zone
 from tests.labs.hosts.lab import Lab
@@ -20,7 +20,7 @@ def boot(hosts: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterato
     """Provide four empty hosts and yield a bootstrap plan for three of them."""
     monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path / "xdg"))
     with bare(hosts, 4) as machines:
-        yield plan_for(machines[:3], tarball(tmp_path), tls=Tls.GENERATED)
+        yield plan_for(machines[:3], tarball(tmp_path), is_tls_implied=True)
 
 
 @pytest.mark.timeout(240)

@@ -312,7 +312,7 @@ def test_bootstrap_and_destroy(shell, hosts):
         "members": [{"host": node.name, "address": node.address} for node in hosts.nodes],
         "release": {"version": VERSION, "tarball": tarball(shell.home).where},
         "unit": "brought.service", "run_as_user": "kv", "data_dir": "/var/lib/brought/{name}",
-        "config_dir": "/etc/brought", "install_dir": "/opt/brought",
+        "config_dir": "/etc/brought", "install_dir": "/opt/brought", "tls": "none",
     }  # fmt: skip
     shell.configure(prod={**PROFILE, "bootstrap": bootstrap})
 

@@ -205,6 +205,7 @@ def cli_on(place: Place, root: Path, boot: KubeBootstrap) -> Cli:
     answers = {
         "image": boot.image,
         "members": boot.members,
+        **({} if boot.is_tls_implied else {"tls": str(boot.tls)}),
         "run_as_user": boot.run_as_user,
         "storage": boot.storage,
         "cpu": boot.cpu,

@@ -21,7 +21,7 @@ pytestmark = [pytest.mark.kube, pytest.mark.timeout(500)]
 
 @pytest.mark.usefixtures("data_home")
 def test_bootstrap_completes_after_interruption_at_every_step(place: Place, tmp_path: Path) -> None:
-    plan = plan_for(place)
+    plan = replace(plan_for(place), is_tls_implied=True)
     with session_on(place, tmp_path, plan) as session:
         steps = len(session.prepare("bootstrap").steps)
     for count in range(1, steps):
@@ -109,10 +109,15 @@ def test_bootstrap_and_destroy_from_the_command_line(place: Place, tmp_path: Pat
     done = cli("bootstrap", "new", "--yes")
     print(f"healthy and settled after {time.monotonic() - began:.1f} s")
     assert done.returncode == 0, done.stderr
+    # From here on the profile names no `tls`, and the cluster stays as it is.
+    cli = cli_on(place, tmp_path, replace(plan, is_tls_implied=True))
     assert cli("status", "new", "--timeout", "10s").returncode == 0
+    before = specs(place)
+    done = cli("bootstrap", "new", "--yes")
+    assert (done.returncode, specs(place)) == (0, before), done.stderr
+    assert "open-to-network" in cli("diagnose", "new", "--timeout", "10s", "-o", "json").stdout
     # Applying the rendered manifests, as GitOps would, changes nothing.
     rendered = cli("render", "new", "--existing").stdout
-    before = specs(place)
     place.run("apply", "--server-side", "--field-manager=etcdtui", "-f", "-", stdin=rendered)
     assert specs(place) == before and len(before) == 5
 

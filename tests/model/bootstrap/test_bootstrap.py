@@ -18,6 +18,8 @@ from etcdtui.model.bootstrap.plan import (
     Tls,
     bare_host,
     first,
+    for_existing,
+    other_settings,
     planned_version,
     problems,
     sentence,
@@ -27,6 +29,7 @@ from etcdtui.model.settings import etcd_config
 THREE = HostsBootstrap(
     members=tuple(MemberPlan(f"root@n{i}:22", f"m{i}", f"10.0.0.{i}") for i in (1, 2, 3)),
     release=ReleasePlan("3.5.36", BinarySource.TARBALL, "/tmp/etcd.tar.gz"),
+    tls=Tls.NONE,
 )
 
 
@@ -160,7 +163,7 @@ def test_invalid_plan_error_names_the_key(plan: Bootstrap, said: str) -> None:
         (KubeBootstrap(members=2), "2 voters tolerate no more failures than 1"),
         (KubeBootstrap(members=4), "4 voters tolerate no more failures than 3"),
         (KubeBootstrap(members=9), "use at most 7"),
-        (KubeBootstrap(auth=True), "plain text"),
+        (KubeBootstrap(tls=Tls.NONE, auth=True), "plain text"),
         (KubeBootstrap(storage=""), "no PVCs"),
         (KubeBootstrap(version="3.5.1"), "etcd 3.5.1 can corrupt its data"),
         (replace(THREE, tls=Tls.AUTO), "for testing only"),
@@ -249,3 +252,27 @@ def test_srv_records_include_two_per_member() -> None:
     records = etcd_config.srv_records(plan)
     assert len(records) == 6
     assert records[0] == "_etcd-server-ssl._tcp.example.net. 300 IN SRV 0 0 2380 e1.example.net."
+
+
+@pytest.mark.parametrize(
+    ("is_implied", "peer_url", "expected"),
+    [
+        (True, "", Tls.GENERATED),
+        (True, "http://a:2380", Tls.NONE),
+        (True, "https://a:2380", Tls.GENERATED),
+        (False, "http://a:2380", Tls.GENERATED),
+    ],
+)
+def test_default_of_tls_is_only_for_new_clusters(is_implied: bool, peer_url: str, expected: Tls) -> None:
+    member = {"initial-advertise-peer-urls": peer_url} if peer_url else {}
+    assert for_existing(KubeBootstrap(is_tls_implied=is_implied), member).tls is expected
+
+
+def test_only_new_clusters_get_auto_compaction() -> None:
+    mode, retention = "auto-compaction-mode", "auto-compaction-retention"
+    new = etcd_config.host_settings(THREE, THREE.members[0], "prod", bootstrapped=True)
+    assert (new[mode], new[retention]) == ("periodic", "8h")
+    assert for_existing(THREE, new) == THREE
+    assert other_settings(for_existing(THREE, {"name": "m1"})) == {}
+    assert other_settings(replace(THREE, settings={retention: "0"}))[retention] == "0"
+    assert other_settings(replace(THREE, settings={mode: "revision"})) == {mode: "revision"}

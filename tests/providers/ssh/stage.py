@@ -13,7 +13,7 @@ import psutil
 import yaml
 
 from etcdtui.config.remote import SshHost, SshProfile
-from etcdtui.model.bootstrap.plan import BinarySource, HostsBootstrap, MemberPlan, ReleasePlan, Runner
+from etcdtui.model.bootstrap.plan import BinarySource, HostsBootstrap, MemberPlan, ReleasePlan, Runner, Tls
 from etcdtui.model.settings import etcd_config
 from etcdtui.ops.engine.plan import Outcome, Result
 from etcdtui.ops.engine.records.audit import AuditLog
@@ -52,6 +52,7 @@ class Stage:
         self.boot = HostsBootstrap(
             members=self.members,
             runner=Runner.PROCESS,
+            tls=Tls.NONE,
             release=ReleasePlan(VERSION, BinarySource.TARBALL, str(release)),
             data_dir=f"{root}/data/{{name}}",
             config_dir=f"{root}/etc",

@@ -1,5 +1,6 @@
 """KubeBootstrapProvider: creates the StatefulSet defined in a profile and updates its settings."""
 
+import contextlib
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -10,11 +11,12 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.etcd.access import ClientTls, Credentials
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.model.bootstrap.plan import KubeBootstrap, Tls, problems, sentence
+from etcdtui.model.bootstrap.plan import PEER_URLS, KubeBootstrap, Tls, for_existing, problems, sentence
 from etcdtui.model.cluster import Node
 from etcdtui.model.health import Finding
 from etcdtui.model.notes import Note, StepResult, effect
 from etcdtui.model.settings.config_file import load_or_empty
+from etcdtui.model.settings.etcd_config import Settings
 from etcdtui.model.text import plural
 from etcdtui.polling import wait_until
 from etcdtui.providers.certs.store import PkiStore
@@ -22,7 +24,7 @@ from etcdtui.providers.kube.bootstrap import preflight, steps
 from etcdtui.providers.kube.bootstrap.manifests import Manifests
 from etcdtui.providers.kube.bootstrap.steps import path_of
 from etcdtui.providers.kube.connection import permissions
-from etcdtui.providers.kube.connection.api import Json
+from etcdtui.providers.kube.connection.api import ApiForbidden, Json
 from etcdtui.providers.kube.provider import CONNECT_TIMEOUT, KubeProvider
 from etcdtui.providers.kube.set_parts import SetParts
 from etcdtui.providers.kube.statefulset.observe.resources import MANAGER
@@ -68,10 +70,30 @@ class KubeBootstrapProvider(KubeProvider):
     ) -> None:
         super().__init__(profile, tls=tls, credentials=credentials)
         assert profile.bootstrap is not None  # noqa: S101  # checked by the factory
-        self.boot: KubeBootstrap = profile.bootstrap
+        self._described: KubeBootstrap = profile.bootstrap
+        self._member_settings: Settings | None = None
+        """The settings of an existing member; empty for a new cluster. None until they have been read."""
         self._store = PkiStore(home / "pki" / self.name, self.name)
         self.own = _ProfileParts(self, self.siblings)
         self.bootstrap = self
+
+    @property
+    def boot(self) -> KubeBootstrap:
+        return for_existing(self._described, self._member_settings or {})
+
+    def _read_member_settings(self, stateful_set: Json | None) -> Settings:
+        """Return the settings of an existing member. The ConfigMap outlasts the StatefulSet in a teardown."""
+        with contextlib.suppress(ApiForbidden):
+            config_map = self.api().find(path_of(self._manifests().config_map(bootstrapped=True))) or {}
+            for text in (config_map.get("data") or {}).values():
+                if settings := load_or_empty(text):
+                    return settings
+
+        if stateful_set is None:
+            return {}
+        volumes = stateful_set["spec"]["template"]["spec"].get("volumes") or ()
+        scheme = "https" if any("secret" in volume for volume in volumes) else "http"
+        return {PEER_URLS: f"{scheme}://"}
 
     # -- without a StatefulSet --------------------------------------------------------------------------
 
@@ -119,18 +141,16 @@ class KubeBootstrapProvider(KubeProvider):
 
     def _exists(self) -> bool:
         """Return whether the StatefulSet exists. Raises ProviderError."""
-        return self._reader is not None or self._find_set() is not None
+        is_known = self._reader is not None and self._member_settings is not None
+        return is_known or self._find_set() is not None
 
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
+        exists = self._exists()
         additional = permissions.for_bootstrap(secrets=self.boot.tls is Tls.GENERATED)
         findings = permissions.check_permissions(
             self.api(), self._manifests().namespace, read_only, additional=additional
         )
-        return (
-            (*findings, *self.own.data_dir.restore_findings())
-            if self._exists() and not read_only
-            else findings
-        )
+        return (*findings, *self.own.data_dir.restore_findings()) if exists and not read_only else findings
 
     def _failure_reason(self, node: Node) -> str:
         """Return the failure reason, with a hint if etcd cannot write to its volume."""
@@ -141,6 +161,9 @@ class KubeBootstrapProvider(KubeProvider):
         return f"{reason} (etcd runs as user {user}: set `run_as_user: 0` where volumes belong to root)"
 
     # -- Bootstrappable ---------------------------------------------------------------------------------
+
+    def is_set_up(self) -> bool:
+        return bool(self._member_settings)
 
     def member_names(self) -> tuple[str, ...]:
         return self._offline_manifests().pods
@@ -168,13 +191,15 @@ class KubeBootstrapProvider(KubeProvider):
         return steps.bootstrap_steps(self._installation())
 
     def _installation(self) -> steps.Installation:
+        self._find_set()
         manifests = steps.with_running_image(self.api(), self._manifests())
         return steps.Installation(self.api(), manifests, self._store, self.name)
 
     def preflight(self) -> tuple[PreflightResult, ...]:
         """Check the namespace, StorageClass, Kubernetes nodes and leftover PVCs."""
+        exists = self._exists()
         made = self._manifests()
-        if self._exists():
+        if exists:
             text = f"StatefulSet {made.namespace}/{made.name} exists: only missing parts will be applied"
             return (PreflightResult("", advice=(text,)),)
         return (preflight.preflight_cluster(self.api(), made),)
@@ -183,7 +208,7 @@ class KubeBootstrapProvider(KubeProvider):
         return self.boot.auth
 
     def replan(self, boot: KubeBootstrap) -> None:
-        self.boot = boot
+        self._described = boot
 
     def teardown_steps(self, *, delete: bool) -> tuple[BootstrapStep, ...]:
         return tuple(steps.teardown_steps(self._installation(), delete=delete))
@@ -269,8 +294,11 @@ class KubeBootstrapProvider(KubeProvider):
         return Manifests(self.boot, self.profile.statefulset, namespace)
 
     def _find_set(self) -> Json | None:
+        """Return the StatefulSet, and bring `boot` up to date. Raises ProviderError."""
         made = self._manifests()
-        return self.api().find(f"/apis/apps/v1/namespaces/{made.namespace}/statefulsets/{made.name}")
+        stateful_set = self.api().find(f"/apis/apps/v1/namespaces/{made.namespace}/statefulsets/{made.name}")
+        self._member_settings = self._read_member_settings(stateful_set)
+        return stateful_set
 
 
 class _ProfileParts(SetParts):

@@ -16,11 +16,13 @@ from etcdtui.etcd.access import ClientTls, Credentials
 from etcdtui.model.bootstrap.plan import (
     CLIENT_PORT,
     PEER_PORT,
+    PEER_URLS,
     BinarySource,
     Discovery,
     HostsBootstrap,
     MemberPlan,
     Tls,
+    for_existing,
     problems,
     sentence,
 )
@@ -86,13 +88,39 @@ class SshBootstrapProvider(SshProvider):
         self.replan(profile.bootstrap)
         self.provisioning, self.host_access, self.bootstrap = _Provisioning(self), _HostAccess(self), self
 
+    @property
+    def boot(self) -> HostsBootstrap:
+        return for_existing(self._described, self._member_settings())
+
+    def _member_settings(self) -> Mapping[str, str]:
+        """Return the settings of a member that a bootstrap has set up; empty if none has been found."""
+        hosts = list(self._inventory.by_id.values())
+        for host in hosts:
+            member = self._members.get(host.name) or MemberPlan(name=host.etcd.member_name)
+            is_ours = host.etcd.config_file == etcd_config.config_file(self._described, member)
+            if is_ours and PEER_URLS in host.etcd.settings:
+                return host.etcd.settings
+
+        # An account that may not read the files still sees the member list.
+        urls = [url for member in self._listed_members for url in member.peer_urls]
+        is_running = any(host.latest.pid for host in hosts)
+        return {PEER_URLS: urls[0]} if urls and is_running else {}
+
+    def _client_url(self, member: MemberPlan) -> str:
+        """Return the URL at which to look for a member. TLS is no use without a certificate for it."""
+        boot = self.boot
+        is_unknown = boot.is_tls_implied and not self.is_set_up()
+        if is_unknown and not (self.local_tls() or self.profile.host_tls):
+            boot = replace(boot, tls=Tls.NONE)
+        return etcd_config.client_url(boot, member)
+
     def service_settings(self, name: str, host_entry: SshHost) -> ServiceSettings:
         """Return the service settings from the profile, or else the settings that the bootstrap creates."""
         configured = super().service_settings(name, host_entry)
         member = self._members.get(name)
         if member is None or is_configured(configured):
             return configured
-        return member_setup.host_profile(self.boot, member)
+        return member_setup.host_profile(self._described, member)
 
     def data_dirs(self) -> dict[EtcdHost, str]:
         """Return the data directory of each host, falling back to the planned one before the bootstrap."""
@@ -101,7 +129,7 @@ class SshBootstrapProvider(SshProvider):
 
     def seeds(self) -> tuple[str, ...]:
         """Return the client URLs from the member table and the URLs that the hosts advertise."""
-        planned = [etcd_config.client_url(self.boot, member) for member in self.boot.members]
+        planned = [self._client_url(member) for member in self.boot.members]
         hosts = list(self._inventory.by_id.values())
         advertised = [url for host in hosts for url in host.etcd.client_urls]
 
@@ -113,7 +141,7 @@ class SshBootstrapProvider(SshProvider):
 
     def _default_url(self, host: EtcdHost) -> str:
         member = self._members.get(host.name)
-        return etcd_config.client_url(self.boot, member) if member else super()._default_url(host)
+        return self._client_url(member) if member else super()._default_url(host)
 
     def host_for(self, url: str, *, may_guess: bool = False) -> EtcdHost:
         """Return the host that serves a URL. The member table takes precedence over detected URLs."""
@@ -188,6 +216,9 @@ class SshBootstrapProvider(SshProvider):
         return [MemberInstall(name, self.host, self.boot, m, self.name) for name, m in self._members.items()]
 
     # -- Bootstrappable ----------------------------------------------------------------------------------
+
+    def is_set_up(self) -> bool:
+        return bool(self._member_settings())
 
     def member_names(self) -> tuple[str, ...]:
         return tuple(member.name for member in self.boot.members)
@@ -281,7 +312,7 @@ class SshBootstrapProvider(SshProvider):
         return self.boot.auth
 
     def replan(self, boot: HostsBootstrap) -> None:
-        self.boot = boot
+        self._described = boot
         self._members = {parse_host(member.host).host: member for member in boot.members}
 
     def teardown_steps(self, *, delete: bool) -> tuple[BootstrapStep, ...]:
@@ -357,7 +388,29 @@ class SshBootstrapProvider(SshProvider):
         # Check all hosts before changing any, because a partial stop could cost the quorum.
         data = name in ("data aside", "data delete")
         checks = [partial(install.require_own, token, data=data) for install in installs]
-        return steps.together(parts, lambda: steps.run_on_all(checks))
+        operation = steps.together(parts, lambda: steps.run_on_all(checks))
+
+        def perform() -> StepResult | str:
+            result = operation.perform()
+            if name == "files away":
+                self._forget_members()
+            return result
+
+        return replace(operation, perform=perform)
+
+    def _forget_members(self) -> None:
+        """Detect the hosts again, so that a new cluster does not take after one that is gone."""
+        with suppress(ProviderError):
+            steps.run_on_all(self.host(name).refresh for name in self._members)
+
+    def _require_plain_cluster(self) -> None:
+        """Raise ProviderError if the plan lacks TLS only because of a cluster that is gone."""
+        if self.boot.tls is self._described.tls or self._additional_hosts():
+            return
+        if not any(steps.run_on_all(install.token for install in self._installs())):
+            self._forget_members()
+            text = f"{self.name}: the plan is for a cluster without TLS, which no host has any more"
+            raise ProviderError(text, "make a new plan", final=True)
 
     def _require_own(self, additional: Sequence[EtcdHost]) -> None:
         """Raise NodeError if an additional host has joined another cluster since the plan was created."""
@@ -392,6 +445,7 @@ class SshBootstrapProvider(SshProvider):
         results = self.preflight()
         if wrong := [text for result in results for text in result.sentences(result.obstacles)]:
             raise ProviderError("; ".join(wrong))
+        self._require_plain_cluster()
         summary = [f"{result.place}: {result.summary}" for result in results if result.summary]
         advice = [text for result in results for text in result.sentences(result.advice)]
         return "; ".join([*summary, *(f"advice: {text}" for text in advice)])

@@ -149,3 +149,36 @@ def test_additional_host_is_set_up_like_the_bootstrapped_hosts(stage: Stage) -> 
     session.close()
     assert stage.running() == []
     assert [path.name for path in etc.rglob("*")] == []
+
+
+@pytest.mark.long
+@pytest.mark.timeout(240)
+def test_defaults_apply_to_a_new_cluster_but_not_to_an_existing_one(stage: Stage) -> None:
+    stage.spread()
+    ports = free_ports(2)
+    first, later = (MemberPlan(f"n{n}", f"m{n}", ADDRESSES[n], *ports) for n in range(2))
+    members = (first,)
+    config = stage.root / "etc/m0.yaml"
+    earlier = stage.session(replace(stage.boot, members=members, implied_settings=()))
+    run_to_its_end(earlier)
+    earlier.close()
+    plain = config.read_text()
+
+    implied = replace(stage.boot, members=members, tls=Tls.GENERATED, is_tls_implied=True)
+    session = stage.session(implied, (later,))
+    ready(session, 1)
+    run_to_its_end(session)
+    assert config.read_text() == plain and "https" not in plain and "compaction" not in plain
+
+    done(session.execute(session.prepare("add-member", None, {"node": later.host})))
+    (joined,) = (file.read_text() for file in config.parent.glob("*.yaml") if file != config)
+    assert "https" not in joined and "compaction" not in joined
+    ready(session, 2)
+    done(session.execute(session.prepare("remove-member", session.state().find("m1"))))
+    ready(session, 1)
+    done(session.execute(session.prepare("destroy", None, {"data": "delete"}), override="new"))
+
+    run_to_its_end(session)
+    assert [row.endpoint.partition(":")[0] for row in ready(session, 1).rows] == ["https"]
+    assert "client-cert-auth: true" in config.read_text() and "compaction" in config.read_text()
+    session.close()
