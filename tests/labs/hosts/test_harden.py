@@ -57,7 +57,8 @@ def test_harden_resolves_the_advice_and_can_be_undone(hosts: Lab, tmp_path: Path
 
     def fixes() -> list[str]:
         findings = json.loads(run("diagnose lab -o json"))
-        return [f["fix"] for f in findings if f["severity"] == "advice" and f["code"] != "data-in-memory"]
+        of_lab = ("data-in-memory", "open-to-network")
+        return [f["fix"] for f in findings if f["severity"] == "advice" and f["code"] not in of_lab]
 
     assert fixes() == ["etcdtui harden lab"]
     review = run("harden lab --yes")

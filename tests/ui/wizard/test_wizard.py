@@ -95,11 +95,12 @@ async def test_three_hosts_are_configured_by_keyboard(size: tuple[int, int]) -> 
         "kind": "ssh",
         "hosts": ["h1", "h2", "h3"],
         "bootstrap": {
+            "tls": "generated",
             "members": [
                 {"host": "h1", "name": "h1", **member},
                 {"host": "h2", "name": "h2", **member},
                 {"host": "h3", "name": "h3", **member, "client_port": 1237},
-            ]
+            ],
         },
     }
 
@@ -114,7 +115,7 @@ async def test_fast_typing_reaches_the_field_revealed_by_a_choice() -> None:
         await until(pilot, lambda: "Installation source" in text(app))
         choice = app.query_one("#value-tls", Choice)
         app.screen.set_focus(choice)
-        choice.action_turn(2)
+        choice.action_turn(1)
         app.action_move(1)
         assert app.focused is app.query_one("#value-provided-ca")
 
@@ -205,7 +206,7 @@ async def test_hosts_without_etcd_are_no_error_until_the_review(monkeypatch: pyt
 
 @pytest.mark.slow
 async def test_review_warns_of_a_cluster_without_tls_and_ctrl_c_cancels() -> None:
-    async with wizard(draft=Draft(rows=[{"host": "h1"}])) as (app, pilot, _script):
+    async with wizard(draft=Draft({"tls": "none"}, [{"host": "h1"}])) as (app, pilot, _script):
         await pilot.press("pagedown", "pagedown", "pagedown")
         await until(pilot, lambda: "y: save" in text(app))
         assert "▲ TLS: without TLS or a login, etcd listens on 0.0.0.0" in text(app)
@@ -227,6 +228,6 @@ async def test_review_says_if_the_bootstrap_will_fail(port: str, will_fail: bool
 
 @pytest.mark.slow
 async def test_wizard_opens_on_a_namespace() -> None:
-    async with wizard(draft=Draft({"kind": KUBE, "namespace": "db"})) as (app, pilot, _script):
+    async with wizard(draft=Draft({"kind": KUBE, "namespace": "db", "tls": "none"})) as (app, pilot, _script):
         await pilot.press("pagedown", "pagedown", "pagedown")
         await until(pilot, lambda: "y: save" in text(app) and "any pod" in text(app))

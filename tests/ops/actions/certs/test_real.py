@@ -248,6 +248,19 @@ def test_separate_intermediate_cas_are_renewed_and_rotated(tmp_path):
 
 
 @pytest.mark.long
+def test_round_3_is_refused_if_the_old_ca_stays_trusted_through_its_root(tmp_path):
+    root = Authority("root")
+    ca = Authority("issuing", parent=root)
+    ca.root = ca.cert + root.cert
+    with running(tmp_path, 1, ca) as cluster:
+        rotate(cluster, "--override=p", "--clients-have-bundle")
+        refused = cluster.certs(
+            "rotate-ca", "--yes", "--clients-have-certs", "--waive=quorum-after-loss", code=3
+        )
+        assert "CN=root stays trusted" in refused and "access-kept" in refused
+
+
+@pytest.mark.long
 @pytest.mark.parametrize("cause", ["lost key", "expired intermediate"])
 def test_rotation_recovers_from_an_expiry_that_renewal_cannot_fix(tmp_path, cause):
     root = Authority()
