@@ -7,6 +7,7 @@ from etcdtui.ops.actions.access.auth import check_auth_admits_clients, check_can
 from etcdtui.ops.actions.addresses import check_endpoints_stay, check_no_quorum
 from etcdtui.ops.actions.bootstrap import check_name_typed, check_no_other_cluster, check_serves_nobody
 from etcdtui.ops.actions.certs.trust import check_kubeadm_ca_is_trusted, check_round_keeps_clients
+from etcdtui.ops.actions.certs.undo import check_restored_files
 from etcdtui.ops.actions.cleanup.still_needed import (
     check_not_needed,
     check_staged_data,
@@ -39,7 +40,7 @@ from etcdtui.ops.actions.undelete.plan import check_undelete_fits
 from etcdtui.ops.arguments.access import CanChangeUsers, ClientsKeepAccess, EnableAuth
 from etcdtui.ops.arguments.backups import SnapshotOfCluster, UndeleteFits
 from etcdtui.ops.arguments.bootstrap import NameTyped, NoOtherCluster, ServesNobody
-from etcdtui.ops.arguments.certs import CertificateDiffers, RecordRound
+from etcdtui.ops.arguments.certs import CertificateDiffers, RecordRound, ReplaceLocalFiles
 from etcdtui.ops.arguments.cleanup import RemoveLeftovers
 from etcdtui.ops.arguments.cluster import OnlyControlPlane, OnlyCopy, RecordsReadable, SameCluster, Settled
 from etcdtui.ops.arguments.expectations import AsExpected, OwnerReverted, WritesKept
@@ -245,6 +246,8 @@ PRECONDITIONS = (
     Precondition(OwnerPaused.check, _ALL_STEPS, check_owner_paused, Repeat.NEVER),
     Precondition(OwnerReverted.check, _ALL_STEPS, check_not_reverted, Repeat.BEFORE_STEP),
     Precondition(AsExpected.check, _ALL_STEPS, check_expectations, Repeat.BEFORE_STEP),
+    Precondition(AsExpected.check, (Reconfigure, ReplaceLocalFiles), check_restored_files,
+                 Repeat.NEVER, is_slow=_always),
     Precondition("tools", _ALL_STEPS, check_tools, Repeat.NEVER, is_slow=_always),
     # It uses the detections that the rows above have refreshed.
     Precondition("same-start", _ALL_STEPS, check_starts),

@@ -317,8 +317,8 @@ class RunningChecks:
         passed_at = self._passed_at[precondition]
         if not precondition.is_slow(facts.provider) or passed_at is None:
             return False
-        has_refused = any(refusal.check.name == precondition.name for refusal in facts.plan.refusals)
-        return not has_refused and time.monotonic() - passed_at < REUSE_PERIOD
+        # A refusal may have the name of its risk, so any precondition may be the one that has refused.
+        return not facts.plan.refusals and time.monotonic() - passed_at < REUSE_PERIOD
 
     def _attempt(self, precondition: Precondition, occasions: Iterable[Facts]) -> Evaluation:
         try:

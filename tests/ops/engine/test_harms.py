@@ -1,6 +1,7 @@
 """A planner's note about a harm refuses its plan. The plans are stand-ins, and no etcd runs."""
 
 import json
+import time
 from dataclasses import replace
 
 import pytest
@@ -10,9 +11,10 @@ from etcdtui.model.waivers import Risk
 from etcdtui.ops.engine.answers import Pass, refusals_in
 from etcdtui.ops.engine.consent import Consent
 from etcdtui.ops.engine.plan import Plan
-from etcdtui.ops.engine.preconditions import current_answers
+from etcdtui.ops.engine.preconditions import Precondition, RunningChecks, current_answers, review
 from etcdtui.ops.engine.review import summary, warnings_of
 from etcdtui.ops.preconditions import PRECONDITIONS
+from tests.ops.engine.interrupted import UP
 from tests.ops.engine.test_preconditions import PLAN, facts
 
 OPEN = harm(Risk.OPEN_ACCESS, "authentication would be off")
@@ -37,6 +39,13 @@ def test_each_consent_covers_one_risk(consent, left):
     assert [refusal.reason for refusal in consent.refusals_left(refusals(OPEN, LOSS))] == [
         n.text for n in left
     ]
+
+
+def test_harm_that_a_slow_check_has_just_found_still_refuses_the_start():
+    table = [Precondition("other-name", (), lambda _: [OPEN], is_slow=lambda _: True)]
+    plan = review(table, facts())
+    (refusal,) = RunningChecks(table, facts, time.monotonic()).ask_nodes(plan, 0, UP).refusals
+    assert refusal.check.name == Risk.OPEN_ACCESS
 
 
 def test_inconvenience_refuses_nothing():
