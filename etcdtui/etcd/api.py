@@ -13,7 +13,8 @@ from etcdtui.etcd.access import Credentials, Target
 from etcdtui.model.cluster import Alarm, EndpointStatus, Member
 
 if TYPE_CHECKING:
-    from etcdtui.etcd.values import HashKv, KeyPage, KeyValue, Lease, MetricsResponse, Permission, Watch
+    from etcdtui.etcd.v2_store import V2Store
+from etcdtui.etcd.values import HashKv, KeyPage, KeyValue, Lease, MetricsResponse, Permission, Watch
 
 
 @runtime_checkable
@@ -114,6 +115,9 @@ class EtcdReader(Protocol):
 
     def v2_values(self, directory: str, timeout: float) -> dict[str, str]:
         """Like `v2_keys`, for one directory and with the values. Needs no quorum."""
+
+    def v2_store(self, timeout: float) -> V2Store | None:
+        """Like `v2_keys`, with values, indexes and expiry times; None if the API is turned off."""
 
     def acknowledged_indexes(self, timeout: float) -> dict[int, int]:
         """Return the last raft index that each member has acknowledged to this leader, by member ID."""
@@ -228,7 +232,7 @@ READ_CALLS: tuple[str, ...] = (
     "target", "status", "member_list", "alarms", "get", "read_range", "watch", "lease_ttl",
     "hash_kv", "snapshot", "metrics", "v2_keys", "v2_values", "certificate", "on_disconnect", "close",
     "http_request", "auth_is_on", "user_names", "user_roles", "role_names", "role_permissions",
-    "lease", "lease_ids", "acknowledged_indexes",
+    "lease", "lease_ids", "acknowledged_indexes", "v2_store",
 )  # fmt: skip
 """The attributes that a read-only console can access."""
 WRITE_CALLS = tuple(name for name in dir(EtcdWriter) if name[0] != "_" and name not in READ_CALLS)

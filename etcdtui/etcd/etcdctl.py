@@ -235,7 +235,7 @@ class CtlEndpoint:
     def v2_values(self, *_args: Any, **_options: Any) -> NoReturn:
         raise Refused("v2 keys cannot be listed through etcdctl", self._instead)
 
-    v2_keys = v2_values
+    v2_keys = v2_store = v2_values
 
     def http_request(self, path: str, body: bytes | None, timeout: float) -> tuple[int, str]:
         del path, body, timeout

@@ -13,12 +13,13 @@ from tests.support.aged_writer import write_v2
 pytestmark = pytest.mark.timeout(240)
 
 
-def test_snapshot_has_everything_but_the_v2_keys_and_says_so(aged, cli, tmp_path):
+def test_snapshot_has_everything_and_the_v2_keys_beside_it(aged, cli, tmp_path):
     with aged.local_cluster(cli.demo):
         output = succeed(cli, "snapshot", "save", "demo", "--file", tmp_path / "saved.db")
     served = served_state(tmp_path / "served", aged.version, tmp_path / "saved.db")
     assert not aged.state.differences(served, ignore=["v2"])
     assert (" v2 " in output) == bool(aged.state.v2), output
+    assert (tmp_path / "saved.db.v2").exists() == bool(aged.state.v2)
 
 
 def test_restore_returns_to_the_snapshot_and_keeps_the_current_v2_keys(aged, cli, tmp_path):
@@ -30,7 +31,7 @@ def test_restore_returns_to_the_snapshot_and_keeps_the_current_v2_keys(aged, cli
         gateway.call("auth/role/delete", role="app")
         if aged.state.v2:
             write_v2(gateway, random.Random(1))
-        v2 = agreed_state(aged.urls).v2
+        v2 = {**aged.state.v2, **agreed_state(aged.urls).v2}
         succeed(cli, "restore", tmp_path / "saved.db", *CONFIRMED)
         assert_serves(aged.urls, aged.state, v2=v2)
 

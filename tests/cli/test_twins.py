@@ -159,6 +159,7 @@ def test_retention_is_bounded_until_the_data_is_replaced(cli, twins):
     assert {item["file"]: item["kept"] for item in listed} == {
         old[1]: "other data at the same revision",
         old[2]: "other data at the same revision",
+        new[0]: "the newest whose owner is in doubt",
         new[1]: "the newest whose owner is in doubt",
         new[2]: "",
     }

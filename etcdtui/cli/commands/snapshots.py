@@ -9,9 +9,11 @@ from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from fnmatch import fnmatchcase
 from functools import partial
+from itertools import compress
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from etcdtui import exit_codes
 from etcdtui.cli.etcdctl.cluster import select
 from etcdtui.cli.fleet import Reply, run_on_each
 from etcdtui.cli.output.live_output import transfer_bar
@@ -38,7 +40,9 @@ from etcdtui.ops.engine.retry import retry_during_transition
 from etcdtui.ops.shared.backups import retention, save_snapshot
 from etcdtui.ops.shared.backups.address import is_address
 from etcdtui.ops.shared.backups.local_copies import locate
+from etcdtui.ops.shared.backups.save_snapshot import Destination
 from etcdtui.ops.shared.backups.snapshots import (
+    Origin,
     Saved,
     default_location,
     listed_locations,
@@ -46,6 +50,7 @@ from etcdtui.ops.shared.backups.snapshots import (
     snapshot_status,
 )
 from etcdtui.ops.shared.backups.store import SnapshotStore
+from etcdtui.ops.shared.saving.backup import back_up
 from etcdtui.runtime.diagnosis import held_before
 from etcdtui.runtime.identify import note_process
 from etcdtui.runtime.session import Session
@@ -59,6 +64,7 @@ _HEADINGS = (
     Heading("size", 1, right=True),
     Heading("cluster", 2),
     Heading("member", 3),
+    Heading("v2 keys", 3, right=True),
     Heading("kept", 4, is_needed=True),
 )
 
@@ -91,7 +97,7 @@ def save(args: argparse.Namespace) -> int:
         print_outcome("done", saved.text, state=saved.state, **saved.figures)
     else:
         print("\n".join(filter(None, (saved.text, saved.deleted))))
-    return 0
+    return saved.exit_code
 
 
 def _is_file(word: str, config: Config) -> bool:
@@ -109,6 +115,7 @@ class _Saved(NamedTuple):
     """The message about deleted older snapshots; empty if there are none."""
     figures: dict[str, Any]
     """The fields of the JSON output."""
+    exit_code: int
 
 
 def _save(args: argparse.Namespace, config: Config, session: Session, *, has_bar: bool = False) -> _Saved:
@@ -135,38 +142,42 @@ def _save(args: argparse.Namespace, config: Config, session: Session, *, has_bar
     if file and spares_named:
         keep = 0
 
-    api = session.reader(row.endpoint)
+    store = SnapshotStore.at(location)
+    to = Destination(store, profile, file.name if file else "", recipient, keep, args.days, spares_named)
     with _progress(save_snapshot.status_of(row).db_size, is_shown=has_bar) as progress:
-        saved = save_snapshot.save(
-            api,
+        row, saved = back_up(
+            session.reader,
+            session.whole_provider,
             state,
             row,
-            SnapshotStore.at(location),
+            to,
             progress,
-            cluster=profile,
-            name=file.name if file else "",
-            recipient=recipient,
-            keep=keep,
-            days=args.days,
-            spares_named=spares_named,
+            may_switch=not args.member,
+            accepts_suspect=args.accept_data_loss,
         )
-    for warning in filter(None, (save_snapshot.v2_warning(api, row), *held_before.unreadable(state))):
+
+    api = session.reader(row.endpoint)
+    warnings = (saved.omission, saved.set_aside, saved.origin.suspicion, *held_before.unreadable(state))
+    for warning in filter(None, warnings):
         print(f"{sanitize(profile)}: warning: {warning}", file=sys.stderr)
     behind = save_snapshot.revisions_behind(state, row, saved.status.revision)
     pruned = save_snapshot.apply_retention(api, saved, keep, args.days)
     if doubt := pruned.doubt():
         print(f"{sanitize(profile)}: warning: {doubt}", file=sys.stderr)
     text = f"{saved.sentence()}, {save_snapshot.describe_lag(behind)}"
+    if saved.omission:
+        text += "; v2 keys may be missing"
     figures = saved.to_json(behind)
     figures["deleted"] = [f"{saved.store.storage}{name}" for name in pruned.deleted]
     if needs := save_snapshot.restore_needs(api, state):
         text, figures["restore_needs"] = f"{text}; {needs}", needs
-    return _Saved(state, saved.origin.version, text, pruned.deletions(keep, args.days), figures)
+    code = exit_codes.WARNINGS if saved.omission else exit_codes.DONE
+    return _Saved(state, saved.origin.version, text, pruned.deletions(keep, args.days), figures, code)
 
 
 def _reply(args: argparse.Namespace, config: Config, session: Session) -> Reply:
     saved = _save(args, config, session)
-    return Reply(0, "; ".join(filter(None, (saved.text, saved.deleted))), saved.figures)
+    return Reply(saved.exit_code, "; ".join(filter(None, (saved.text, saved.deleted))), saved.figures)
 
 
 def _wait_for_quorum(session: Session, *, allow_stale: bool) -> ClusterState:
@@ -220,6 +231,7 @@ def _as_objects(store: SnapshotStore, saved: Sequence[Saved]) -> list[dict[str, 
     return [
         {"file": f"{store.storage}{item.path.name}", "encrypted": bool(item.origin.stored)}
         | {name: getattr(item.origin, name) for name in names}
+        | {"v2_keys": item.origin.v2.keys if item.origin.v2 else None}
         | {"kept": kept.get(item.path, "")}
         for item in saved
     ]
@@ -238,12 +250,14 @@ def _print_saved(args: argparse.Namespace, saved: Sequence[Saved]) -> None:
             si_bytes(item.origin.size),
             sanitize(shorten_stored(item.origin.cluster), 40),
             sanitize(item.origin.member, 40),
+            str(item.origin.v2.keys) if item.origin.v2 and item.origin.has_v2_file else "",
             kept.get(item.path, ""),
         )
         for item in saved
     )
-    headings = _HEADINGS if kept else _HEADINGS[:-1]
-    print_table(args, headings, (row[: len(headings)] for row in rows))
+    has_v2_keys = any(item.origin.has_v2_file for item in saved)
+    is_shown = [*[True] * (len(_HEADINGS) - 2), has_v2_keys, bool(kept)]
+    print_table(args, tuple(compress(_HEADINGS, is_shown)), (tuple(compress(row, is_shown)) for row in rows))
 
 
 def _locations(args: argparse.Namespace) -> list[str]:
@@ -277,8 +291,11 @@ def verify(args: argparse.Namespace) -> int:
         location = str(path)
         status = snapshot_status(path)
         record = origin_of(path)
+        store.read_v2(name, record)
 
     message = f"{location}: {status.sentence()}"
+    if record is not None and record.v2 and record.has_v2_file:
+        message += f", and {plural(record.v2.keys, 'v2 key')}"
     if args.output == "json":
         print_outcome(
             "done",
@@ -299,7 +316,17 @@ def verify(args: argparse.Namespace) -> int:
     if record is not None and revision and (record.revision or 0) > revision:
         text = f"its record says revision {record.revision}, which is wrong; restore uses the file"
         print(f"etcdtui: note: the snapshot is valid, but {text}", file=sys.stderr)
+    if record is not None and (flaw := _flaw(record)):
+        print(f"etcdtui: warning: {flaw}", file=sys.stderr)
+        return exit_codes.WARNINGS
     return 0
+
+
+def _flaw(record: Origin) -> str:
+    """Return what was wrong with an intact snapshot when it was saved."""
+    if record.suspicion:
+        return f"its data may be wrong: {sanitize(record.suspicion, 200)}"
+    return "its v2 keys may be missing" if record.v2 and not record.v2.is_complete else ""
 
 
 def delete(args: argparse.Namespace) -> int:

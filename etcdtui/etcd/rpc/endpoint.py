@@ -18,12 +18,14 @@ from etcdtui.etcd.rpc.metrics import (
     MetricsConnection,
     describe_error,
     read_acknowledged_indexes,
+    read_v2_store,
     read_v2_values,
     request,
     status_without_leader,
 )
 from etcdtui.etcd.rpc.tls import connect
 from etcdtui.etcd.rpc.watch import Watches, watch_method
+from etcdtui.etcd.v2_store import V2Store
 from etcdtui.etcd.values import (
     ALARM_KINDS,
     HashKv,
@@ -233,6 +235,9 @@ class Endpoint:
 
     def v2_values(self, directory: str, timeout: float) -> dict[str, str]:
         return read_v2_values(self.target, self._grpc.tasks, directory, timeout)
+
+    def v2_store(self, timeout: float) -> V2Store | None:
+        return read_v2_store(self.target, self._grpc.tasks, timeout)
 
     def acknowledged_indexes(self, timeout: float) -> dict[int, int]:
         return read_acknowledged_indexes(self.target, self._grpc.tasks, timeout)

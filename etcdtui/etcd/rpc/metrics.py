@@ -19,6 +19,7 @@ from etcdtui.errors import NotPermitted, Refused
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.rpc.tls import connect
 from etcdtui.etcd.sockets import IoTasks
+from etcdtui.etcd.v2_store import MALFORMED, V2Store, from_listing
 from etcdtui.etcd.values import MetricsResponse
 from etcdtui.model.cluster import EndpointStatus
 from etcdtui.model.text import sanitize
@@ -30,6 +31,7 @@ _SAMPLE = re.compile(
     rb'^(etcd_(?:server|mvcc|debugging_mvcc)_\w+)(?:\{\w+="([^"]*)"\})? (\S+)$', re.MULTILINE
 )
 _MAX_RESPONSE_BYTES = 4 << 20
+_MAX_V2_TREE_BYTES = 256 << 20
 
 
 def describe_error(error: Exception) -> str:
@@ -81,10 +83,11 @@ RECONNECT_INTERVAL = 3600.0
 class MetricsConnection:
     """A keep-alive HTTP connection to the /metrics of an endpoint, or to another path. Not thread-safe."""
 
-    def __init__(self, target: Target, tasks: IoTasks, path: str = "/metrics") -> None:
+    def __init__(self, target: Target, tasks: IoTasks, path: str = "/metrics", max_bytes: int = 0) -> None:
         self.target = target
         self._tasks = tasks
         self._path = path
+        self._max_bytes = max_bytes or _MAX_RESPONSE_BYTES
         self.status = 0
         """The HTTP status of the last response."""
         self._http = HTTPConnection("etcd")
@@ -135,16 +138,17 @@ class MetricsConnection:
                 answer = self._http.getresponse()
                 call.outcome = f"HTTP {answer.status}"
             self.status = answer.status
-            body = b""
+            received = bytearray()
             while part := answer.read1(1 << 16):
-                body += part
-                if len(body) > _MAX_RESPONSE_BYTES or time.monotonic() > deadline:
+                received += part
+                if len(received) > self._max_bytes or time.monotonic() > deadline:
                     raise ValueError("the response is too large or too slow")
             if answer.status != HTTPStatus.OK:
                 raise ValueError(f"HTTP status {answer.status}")
             get_certificate = getattr(self._http.sock, "getpeercert", None)
             is_packed = answer.getheader("Content-Encoding") == "gzip"
-            text = gunzip(body, _MAX_RESPONSE_BYTES) if is_packed else body
+            body = bytes(received)
+            text = gunzip(body, self._max_bytes) if is_packed else body
             certificate = get_certificate(binary_form=True) or b"" if get_certificate is not None else b""
             return MetricsResponse(text, certificate, answer.getheader("Date") or "")
         except BaseException:
@@ -208,6 +212,19 @@ def read_v2_values(target: Target, tasks: IoTasks, directory: str, timeout: floa
             kind = NotPermitted if connection.status in (HTTPStatus.OK, HTTPStatus.UNAUTHORIZED) else Refused
             raise kind(f"{target.url} did not list its v2 keys: {describe_error(error)}") from None
     return values
+
+
+def read_v2_store(target: Target, tasks: IoTasks, timeout: float) -> V2Store | None:
+    """See `EtcdReader.v2_store`."""
+    path = f"{_V2_KEYS}/?recursive=true"
+    with contextlib.closing(MetricsConnection(target, tasks, path, _MAX_V2_TREE_BYTES)) as connection:
+        try:
+            return from_listing(read_json(connection.read(timeout).metrics)["node"])
+        except (OSError, HTTPException, ValueError, *MALFORMED) as error:
+            if connection.status == HTTPStatus.NOT_FOUND:
+                return None
+            kind = NotPermitted if connection.status in (HTTPStatus.OK, HTTPStatus.UNAUTHORIZED) else Refused
+            raise kind(f"{target.url} did not list its v2 keys: {describe_error(error)}") from None
 
 
 class _DeadlineSocket:

@@ -16,11 +16,10 @@ from etcdtui.etcd.salvage.scratch import Entry, FindEtcd, ScratchEtcd, absent_ur
 from etcdtui.etcd.storage.raft_snapshot import (
     RaftSnapshot,
     SnapshotSearch,
-    V2Store,
-    nodes_below,
     search_snapshots,
 )
 from etcdtui.etcd.storage.wal import CONF_CHANGE
+from etcdtui.etcd.v2_store import V2Store, nodes_below
 from etcdtui.model.releases.versions import may_have_v2_api
 from etcdtui.model.text import sanitize
 from etcdtui.model.wire import decode, encode

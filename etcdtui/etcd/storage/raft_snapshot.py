@@ -4,15 +4,15 @@ The store is a tree in JSON. ``/0`` holds the members, ``/1`` the keys of the v2
 """
 
 import json
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from itertools import islice
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from etcdtui.etcd.storage.wal import crc32c
+from etcdtui.etcd.v2_store import V2Store
 from etcdtui.model.wire import decode, encode, fields
 
-V2Store = dict[str, Any]
 MAX_SNAPSHOT_BYTES = 512 << 20
 _MAX_FILES = 10
 """The number of files to try. etcd keeps five by default."""
@@ -82,12 +82,3 @@ def search_snapshots(files: Sequence[Path]) -> SnapshotSearch:
         except ValueError, OSError:
             continue
     return SnapshotSearch(None, has_keys, too_large)
-
-
-def nodes_below(store: V2Store, directory: str) -> Iterator[dict[str, Any]]:
-    """Yield the keys and directories below ``/0``, ``/1`` or ``/2``. The ``Children`` of a key are None."""
-    stack = [store["Root"]["Children"].get(directory) or {}]
-    while stack:
-        children = list((stack.pop().get("Children") or {}).values())
-        stack += children
-        yield from children

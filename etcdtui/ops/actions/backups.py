@@ -1,14 +1,15 @@
 """The action that saves a snapshot to a directory or to object storage."""
 
-from etcdtui.model.notes import Note, routine, task, warning
+from etcdtui.model.notes import Note, routine, task
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.arguments.backups import SaveSnapshot, SaveToStore
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.plan import Plan, Step
-from etcdtui.ops.shared.backups import executors, save_snapshot  # noqa: F401  # registers the executors
+from etcdtui.ops.shared.backups import save_snapshot
 from etcdtui.ops.shared.backups.address import is_address, parse
 from etcdtui.ops.shared.backups.save_snapshot import describe_lag, revisions_behind, status_of
 from etcdtui.ops.shared.backups.snapshots import default_location
+from etcdtui.ops.shared.saving import executors  # noqa: F401  # registers them
 from etcdtui.ops.shortcuts import shortcut
 
 
@@ -46,11 +47,9 @@ def plan_save(request: Request) -> Plan:
         access = routine("the file contains all keys and values; only its owner can read it")
     call = f"Maintenance.Snapshot of {sanitize(row.endpoint)} > {target}"
     step = Step.of(args, f"save a snapshot of {sanitize(row.name)}", call)
-    v2_warning = save_snapshot.v2_warning(request.reader(row.endpoint), row) if request.reader else ""
     needs = save_snapshot.restore_needs(request.reader(row.endpoint), state) if request.reader else ""
     notes: tuple[Note | str, ...] = (
         *([task(needs)] if needs else []),
-        *([warning(v2_warning)] if v2_warning else []),
         f"reads about {si_bytes(status_of(row).db_size)} from {sanitize(row.name)}, "
         f"{describe_lag(revisions_behind(state, row))}; nothing in the cluster changes",
         access,

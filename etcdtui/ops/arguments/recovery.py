@@ -210,6 +210,10 @@ class SaveV2Keys(StepArgs, frozen=True, omit_defaults=True):
     """The archive ID if the cluster is recovered from the only node, otherwise empty."""
     accept_damage: bool = False
     """Whether the review has warned of damage."""
+    snapshot: str = ""
+    """The snapshot whose saved v2 keys are added to those of the nodes; empty if it has none."""
+    sha256: str = ""
+    """The checksum of that snapshot."""
 
 
 class ConfirmSalvage(StepArgs, frozen=True):

@@ -249,8 +249,12 @@ class DataFiles(Protocol):
     def has_only_zeros(self, name: str, offset: int) -> bool:
         """Return whether a file is known to have only zeros from an offset on, without transferring them."""
 
-    def may_have_v2(self) -> bool:
-        """Return False if no file mentions a key of the v2 API. The files are searched where they are."""
+    def may_have_v2(self, *, hidden: bool = False) -> bool:
+        """Return False if no file mentions a key of the v2 API. The files are searched where they are.
+
+        Args:
+            hidden: search only for what the API does not list: users, and names that start with ``_``.
+        """
 
 
 def download(files: DataFiles, member: Path, *patterns: str) -> int:
@@ -480,10 +484,10 @@ class LocalFiles:
         del name, offset
         return False
 
-    def may_have_v2(self) -> bool:
+    def may_have_v2(self, *, hidden: bool = False) -> bool:
         return ShellFiles(
             self.path, lambda argv: subprocess.run(argv, capture_output=True, check=False).stdout
-        ).may_have_v2()
+        ).may_have_v2(hidden=hidden)
 
 
 # A request has its method, the tag and the length of its path, and the path. The length can be a line break.
@@ -650,8 +654,9 @@ class ShellFiles:
         self._can_compress = False
         return None
 
-    def may_have_v2(self) -> bool:
-        return self._run(script(_FIND_V2, self.path, self._wal)).strip() != b"none"
+    def may_have_v2(self, *, hidden: bool = False) -> bool:
+        search = script(_FIND_V2, self.path, self._wal, "hidden" if hidden else "all")
+        return self._run(search).strip() != b"none"
 
 
 class FilePart(NamedTuple):

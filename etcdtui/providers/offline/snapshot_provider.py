@@ -89,6 +89,9 @@ class SnapshotEndpoint:
     def v2_values(self, _directory: str, _timeout: float) -> dict[str, str]:
         return {}
 
+    def v2_store(self, _timeout: float) -> None:
+        return None
+
     def http_request(self, _path: str, _body: bytes | None, _timeout: float) -> tuple[int, str]:
         raise Refused("a snapshot file has no HTTP API")
 

@@ -61,7 +61,9 @@ def save_snapshot(session: Session) -> None:
     # A follower may not have applied the last writes yet.
     row = state.leader_row or saving.source(state)
     store = SnapshotStore.at(directory_for(state.name))
-    saving.save(session.reader(row.endpoint), state, row, store, lambda _: None, cluster=state.name)
+    saving.save(
+        session.reader(row.endpoint), state, row, saving.Destination(store, state.name), lambda _: None
+    )
 
 
 def run_client(session: Session) -> None:

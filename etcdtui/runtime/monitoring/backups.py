@@ -22,8 +22,10 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.shared.backups import save_snapshot
 from etcdtui.ops.shared.backups.claims import SaveClaim
+from etcdtui.ops.shared.backups.save_snapshot import Destination
 from etcdtui.ops.shared.backups.snapshots import directory_for
 from etcdtui.ops.shared.backups.store import SnapshotStore
+from etcdtui.ops.shared.saving.backup import back_up
 from etcdtui.runtime.diagnosis import held_before
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.suggestions import Command
@@ -85,14 +87,14 @@ class Backups:
         self._stop = session.tasks.closed
         self._store: SnapshotStore | None = None
         self._claim: SaveClaim | None = None
-        self._error = self._waiting_for = ""
+        self._error = self._waiting_for = self._omission = ""
         self._failures = 0
         self._awaits_quorum = False
         self._has_reported_doubt = False
         self._started_at = time.time()
         # These times are monotonic.
         self._first_seen: dict[str, float] = {}
-        self._saved_at = self._listed_at = self._retry_at = -math.inf
+        self._saved_at = self._complete_at = self._listed_at = self._retry_at = -math.inf
         self._task = session.tasks.spawn("snapshots", self._run)
 
     def join(self) -> None:
@@ -139,7 +141,8 @@ class Backups:
             store = self._list(cluster)
             if not self._is_overdue():
                 # Another recorder has saved one, or the storage works again.
-                self._error = self._waiting_for = ""
+                self._error = self._omission
+                self._waiting_for = ""
                 self._failures = 0
             elif may_save:
                 self._save_if_claimed(store, cluster)
@@ -152,7 +155,7 @@ class Backups:
         self._listed_at = time.monotonic()
         if self._store is None:
             self._store = SnapshotStore.at(self._settings.to or directory_for(self._session.profile))
-        latest = -math.inf
+        latest = complete = -math.inf
         listed = {}
         # A recorder must keep saving in a directory that also has snapshots of other users.
         for saved in self._store.listing(skip_denied=self._log is not None and self._store.is_local).saved:
@@ -161,9 +164,13 @@ class Backups:
                 age = time.time() - saved.origin.time
                 first_seen = listed[saved.path.name] = self._first_seen.get(saved.path.name, now)
                 # A time in the future comes from a different clock, so use the time when it was first listed.
-                latest = max(latest, now - age if age >= 0 else first_seen)
+                saved_at = now - age if age >= 0 else first_seen
+                latest = max(latest, saved_at)
+                if saved.origin.v2 is None or saved.origin.v2.is_complete:
+                    complete = max(complete, saved_at)
         self._first_seen = listed
         self._saved_at = latest
+        self._complete_at = complete
         return self._store
 
     def _save_if_claimed(self, store: SnapshotStore, cluster: Identity) -> None:
@@ -195,19 +202,21 @@ class Backups:
             raise GuardRefused(f"{quorum.sentence()}; recent writes may be missing")
         if loss := self._session.check_data(state).data_loss:
             raise GuardRefused(loss.sentence(), f"see {Command('diagnose')}")
-        row = save_snapshot.source(state)
-        saved = save_snapshot.save(
-            self._session.reader(row.endpoint), state, row, store, self._raise_if_stopped,
-            cluster=self._session.profile, recipient=self._settings.recipient, keep=self._settings.keep,
+        session = self._session
+        to = Destination(store, session.profile, recipient=self._settings.recipient, keep=self._settings.keep)
+        row, saved = back_up(
+            session.reader, session.whole_provider, state, save_snapshot.source(state), to,
+            self._raise_if_stopped, is_scheduled=True,
         )  # fmt: skip
-        self._error = ""
+        self._error = self._omission = saved.omission
         self._failures = 0
         self._saved_at = time.monotonic()
+        if not saved.omission:
+            self._complete_at = self._saved_at
 
         needs = save_snapshot.restore_needs(self._session.reader(row.endpoint), state)
         self._report(Severity.OK, "; ".join(filter(None, (f"snapshot saved: {saved.sentence()}", needs))))
-        v2_warning = save_snapshot.v2_warning(self._session.reader(row.endpoint), row)
-        for warning in filter(None, (v2_warning, *held_before.unreadable(state))):
+        for warning in filter(None, (saved.omission, *held_before.unreadable(state))):
             self._report(Severity.WARNING, warning)
         try:
             pruned = saved.prune(self._settings.keep)
@@ -249,7 +258,8 @@ class Backups:
 
     def _publish(self) -> None:
         """Pass the backup state to the session, and through `state_file` to other local consoles."""
-        age = time.monotonic() - self._saved_at
+        # A snapshot that may lack v2 keys does not silence the alert.
+        age = time.monotonic() - self._complete_at
         profile = record_name(self._session.profile, self._session.state())
         saved_at = time.time() - age if math.isfinite(age) else None
         # Another recorder on this machine may have saved a newer snapshot.

@@ -105,9 +105,7 @@ class Recorder:
             self._log_event(event)
 
         if session.snapshots.every and not session.snapshots.keep:
-            self._log(
-                "snapshots.keep is not set, so scheduled snapshots are never deleted, and can fill the disk"
-            )
+            self._log("snapshots.keep is not set, so scheduled snapshots are never deleted")
         session.start_background_tasks(self._log)
         if self._defrag_every is not None:
             self._defrag = DefragSchedule(session, self._defrag_every, self._log)

@@ -53,7 +53,9 @@ def test_salvage_replays_on_the_host_and_leaves_no_files(hosts, run):
 def test_restore_and_change_of_all_addresses(hosts, run, tmp_path):
     with second_network(hosts) as (lab, move):
         start(lab)
-        assert "leaves out the 1 v2 key" in run("snapshot", "save", "p", "--file", str(tmp_path / "saved.db"))
+        assert "and 1 v2 key in saved.db.v2" in run(
+            "snapshot", "save", "p", "--file", str(tmp_path / "saved.db")
+        )
         run("restore", str(tmp_path / "saved.db"), "p", "--override", "p", "--yes")
         move(0, 1, 2)
         run("change-address", "n1=10.214.1.11", "n2=10.214.1.12", "n3=10.214.1.13", "p", "--yes")

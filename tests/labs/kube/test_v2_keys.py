@@ -22,7 +22,7 @@ def test_restore_keeps_the_current_v2_keys(place, tmp_path, monkeypatch):
     cli = Cli(tmp_path, {**place.kube.environ(), "XDG_CACHE_HOME": str(tmp_path / "cache")}, timeout=400)
     context = place.kube.run("config", "current-context").strip()
     cli.config(f"profiles:\n  p:\n    kind: kube\n    context: {context}\n    namespace: {place.name}\n")
-    assert "leaves out the 1 v2 key" in cli("snapshot", "save", "p", "--file", str(tmp_path / "s.db")).stderr
+    assert "and 1 v2 key in s.db.v2" in cli("snapshot", "save", "p", "--file", str(tmp_path / "s.db")).stdout
     result = cli("restore", str(tmp_path / "s.db"), "p", "--override", "p", "--yes")
     assert result.returncode == 0, result.stdout + result.stderr
     assert [v2(pod, "get", "/pg/status") for pod in ("etcd-0", "etcd-1")] == ["4711"] * 2

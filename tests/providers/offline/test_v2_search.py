@@ -52,3 +52,21 @@ def test_only_a_complete_search_rules_out_v2_keys(
         return subprocess.run(argv, capture_output=True, check=True, env=environ).stdout
 
     assert ShellFiles(str(tmp_path), run).may_have_v2() is expected
+
+
+@pytest.mark.parametrize(
+    ("entry", "expected"),
+    [
+        (V2_REQUEST, False),
+        (b'"Path":"/1/a_b","Value":"/_"', False),
+        (b'"Path":"/1/a/_b"', True),
+        (b'"Path":"/2/users"', True),
+        (b"\x12\x03PUT\x1a\x05/1/_a", True),
+        (b"\x12\x03PUT\x1a\x0a/1/pg/_abc", True),
+    ],
+)
+def test_search_for_what_the_api_hides(tmp_path: Path, entry: bytes, expected: bool) -> None:
+    for name in ("snap", "wal"):
+        (tmp_path / "member" / name).mkdir(parents=True)
+    (tmp_path / "member/wal/0-0.wal").write_bytes(entry)
+    assert ShellFiles(str(tmp_path), subprocess.check_output).may_have_v2(hidden=True) is expected

@@ -18,6 +18,7 @@ from etcdtui.model.state.events import Severity
 from etcdtui.ops.shared.backups import claims
 from etcdtui.ops.shared.backups.claims import SaveClaim
 from etcdtui.ops.shared.backups.store import SnapshotStore
+from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.monitoring import backups
 from etcdtui.runtime.monitoring.backups import Backups, last_state
 from etcdtui.runtime.session import Session
@@ -37,6 +38,7 @@ class FakeSession:
     """A fake session. It does not prove polling."""
 
     profile = "prod"
+    whole_provider = EndpointsProvider("prod", ["http://127.0.0.1:1"])
 
     def __init__(self, whole: bytes, cluster: ClusterState | None = None) -> None:
         self.member, self.backup_states = SavedMember(whole), list[BackupState]()
@@ -102,6 +104,16 @@ def test_one_of_two_recorders_saves_and_a_console_knows(start: Any, saved: Path,
     known = last_state("prod", HOUR)
     assert known is not None and snapshot_findings(known) == snapshot_findings(state)
     assert snapshot_findings(state, 3 * HOUR) == [("critical", "no good snapshot for 3h00m")]
+
+
+def test_snapshot_without_its_v2_keys_does_not_silence_the_alert(start, saved, tmp_path):
+    session = FakeSession(saved.read_bytes(), snapshot([up(1, version="3.5.21")], wall_time=time.time()))
+    session.member.v2_store = session.member.read_range
+    start(session, tmp_path / "kept")
+    assert session.known.wait(scaled_timeout(20))
+    assert len(names(SnapshotStore.at(tmp_path / "kept"))) == 1
+    ((severity, message),) = snapshot_findings(session.backup_states[0], HOUR)
+    assert severity == "critical" and "v2 keys may be missing" in message
 
 
 def test_overdue_snapshot_is_saved_at_startup(start: Any, saved: Path, tmp_path: Path) -> None:

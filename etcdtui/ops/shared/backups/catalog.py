@@ -43,7 +43,9 @@ class Backup(NamedTuple):
     def verify(self, identity: Path | None) -> SnapshotStatus:
         """Read the whole snapshot and check it. Raises SnapshotError, or UsageError for a wrong key."""
         if self.store.is_local and not self.is_encrypted:
-            return snapshots.snapshot_status(Path(self.location))
+            status = snapshots.snapshot_status(Path(self.location))
+            self.store.read_v2(self.name, self.origin)
+            return status
         return self.store.verify(self.name, identity)
 
 

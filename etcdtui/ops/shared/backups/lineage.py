@@ -43,7 +43,7 @@ def lineage(
     Args:
         held: the data of the nodes that are stopped, by name.
     """
-    # Under the same name, these may be the new hosts of a lost cluster. `_doubt` warns of that.
+    # Under the same name, these may be the new hosts of a lost cluster. `foreign_checks` judges that.
     if origin is not None and origin.cluster != state.name and _by_location(origin, state) is Relation.OTHER:
         return Lineage.OTHER
     saved = _of_snapshot(status, origin)
@@ -60,16 +60,14 @@ def _by_location(origin: Origin, state: ClusterState) -> Relation:
     return origin.relation_to(Identity.of(state)._replace(cluster_id=""))
 
 
-def _doubt(origin: Origin | None, state: ClusterState) -> list[Note]:
-    """Warn if only the IDs or the peer URLs connect a snapshot with the cluster."""
+def _doubt(origin: Origin | None, state: ClusterState) -> str:
+    """Describe the doubt if only the IDs or the peer URLs connect a snapshot with the cluster."""
     if origin is None:
-        return []
+        return ""
     if _by_location(origin, state) is Relation.SAME and not sites_differ(origin.location, state.location):
-        return []
+        return ""
     source = sanitize(origin.cluster, 80) + (f" at {where}" if (where := _where(origin)) else "")
-    return [
-        warning(f"the snapshot may be of another cluster with the same peer URLs: it was saved from {source}")
-    ]
+    return f"the snapshot may be of another cluster with the same peer URLs: it was saved from {source}"
 
 
 def _where(origin: Origin) -> str:
@@ -101,11 +99,25 @@ def _urls(*groups: tuple[str, ...]) -> frozenset[str]:
     return frozenset(url.rstrip("/").lower() for urls in groups for url in urls)
 
 
-def foreign_checks(status: SnapshotStatus, origin: Origin | None, related: Lineage) -> tuple[Check, ...]:
-    """Return a check that requires an override for a snapshot of another cluster; otherwise no check."""
-    if related is not Lineage.OTHER:
-        return ()
-    return (Check.of(SnapshotOfCluster(_foreign(status, origin))),)
+def foreign_checks(
+    status: SnapshotStatus, origin: Origin | None, state: ClusterState, held: Mapping[str, StoredData]
+) -> tuple[Check, ...]:
+    """Return a check that needs a waiver if the snapshot may be of another cluster; otherwise no check."""
+    related = lineage(status, origin, state, held)
+    revisions = [answer.revision for answer in state.answers]
+    revisions += [data.revision + data.replayed for data in held.values() if not data.empty]
+    has_writes = max(revisions, default=0) > 1
+
+    reason = ""
+    if related is Lineage.OTHER:
+        reason = _foreign(status, origin)
+    elif origin is not None and _by_location(origin, state) is not Relation.SAME:
+        # Under the same name, a cluster without writes is what replaces a lost one.
+        if has_writes or origin.cluster not in state.names:
+            reason = _doubt(origin, state)
+    elif origin is None and related is Lineage.UNKNOWN and has_writes:
+        reason = "it cannot be determined whether the snapshot is of this cluster"
+    return (Check.of(SnapshotOfCluster(f"{reason}; restore a snapshot of this cluster")),) if reason else ()
 
 
 def _foreign(status: SnapshotStatus, origin: Origin | None) -> str:
@@ -141,10 +153,10 @@ def lost_writes(
         note = replace(note, text=f"{note.text}; cannot determine whether the snapshot is from this cluster")
     listed = (effect(f"{sanitize(node)}: {data.sentence()}") for node, data in held.items())
     problem = "" if origin else SnapshotStore.at(path.parent).record_problem(path.name)
-    doubt = _doubt(origin, state) if related in (Lineage.SAME, Lineage.REBUILT) else []
+    doubt = _doubt(origin, state) if related in (Lineage.SAME, Lineage.REBUILT) else ""
     return (
-        *doubt,
         note,
+        *([warning(doubt)] if doubt else []),
         *([warning(problem)] if problem else []),
         *listed,
         effect(f"{path}: {status.sentence()}"),

@@ -16,14 +16,17 @@ from pathlib import Path
 
 from etcdtui import paths
 from etcdtui.debug_log import suppress
+from etcdtui.errors import UsageError
 from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.ops.arguments.backups import DeleteCachedSnapshot
+from etcdtui.ops.arguments.recovery import CopyData, RestoreNode, SaveV2Keys
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.ops.engine.records.store import PlanStore
-from etcdtui.ops.shared.backups import encryption, snapshots
+from etcdtui.ops.shared.backups import encryption, snapshots, v2_file
 from etcdtui.ops.shared.backups.address import is_address, split
-from etcdtui.ops.shared.backups.snapshots import SnapshotError
+from etcdtui.ops.shared.backups.snapshots import Origin, SnapshotError
+from etcdtui.ops.shared.backups.storage import Directory
 from etcdtui.ops.shared.backups.store import SnapshotStore
 from etcdtui.tasks import Tasks
 from etcdtui.user_files import user_path
@@ -59,8 +62,18 @@ def local_file(location: str, identity: Path | None = None) -> Path:
     origin = store.record(name)
     _lock(copy)
     cached = snapshots.origin_of(copy)
-    if cached is not None and origin is not None and cached.sha256 == origin.sha256:
-        return copy
+    if cached is None or origin is None or cached.sha256 != origin.sha256:
+        _download(location, copy, origin, identity)
+
+    # Without its v2 keys the snapshot is still of use. A restore notices that they are missing.
+    with suppress(SnapshotError, UsageError):
+        if content := store.read_v2(name, origin, identity):
+            Directory(copy.parent).replace(v2_file.name_for(copy.name), content)
+    return copy
+
+
+def _download(location: str, copy: Path, origin: Origin | None, identity: Path | None) -> None:
+    store, name = locate(location)
     sizes = store.storage.sizes()
     if name not in sizes:
         raise SnapshotError(
@@ -72,7 +85,6 @@ def local_file(location: str, identity: Path | None = None) -> Path:
         record = json.dumps(asdict(replace(origin, stored=0)), indent=2)
         with suppress(OSError):
             paths.replace_file(snapshots.origin_file(copy), record)
-    return copy
 
 
 @contextlib.contextmanager
@@ -132,11 +144,45 @@ def release_copies(plan: Plan, plans: PlanStore) -> None:
     """Delete the copy of a plan that has ended, unless the plan can still be resumed."""
     for name in _copy_names(plan):
         _release(paths.snapshot_cache_dir() / name, plans.directory)
+    _delete_carried_keys(plans.directory)
 
 
 def delete_unused_copies(plans: PlanStore) -> None:
     """Delete the cached copies that no process uses and no unfinished plan needs."""
     _delete_unused(paths.snapshot_cache_dir(), PlanStore(plans.directory))
+    _delete_carried_keys(plans.directory)
+
+
+def note_carried_keys(file: Path) -> None:
+    """Have a plan's file of v2 keys deleted as soon as no unfinished plan needs it."""
+    link = _carried_keys_dir() / file.name
+    with suppress(OSError):
+        link.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
+        link.unlink(missing_ok=True)
+        link.symlink_to(file)
+
+
+def _carried_keys_dir() -> Path:
+    return paths.state_dir() / "carried-keys"
+
+
+def _delete_carried_keys(directory: Path) -> None:
+    with suppress(OSError):
+        # A plan is stored before it writes its file, so the links are listed first.
+        links = list(_carried_keys_dir().iterdir())
+        if not links:
+            return
+
+        plans = PlanStore(directory)
+        steps = [step for entry in plans.entries() for step in entry.plan.steps]
+        needed = {args.path for args in all_args(steps, SaveV2Keys)}
+        needed |= {args.v2 for args in all_args(steps, RestoreNode)}
+        needed |= {args.v2 for args in all_args(steps, CopyData)}
+        for link in links:
+            file = link.readlink()
+            if str(file) not in needed and not plans.problems:
+                file.unlink(missing_ok=True)
+                link.unlink(missing_ok=True)
 
 
 _cleaning = threading.Lock()
@@ -164,9 +210,9 @@ def _delete_unused(cache: Path, plans: PlanStore) -> None:
         needed = {name for entry in plans.entries() for name in _copy_names(entry.plan)}
         # A plan that cannot be read may need a copy too.
         if not plans.problems:
-            for path in cache.iterdir():
-                if path.name not in needed and path.name.removesuffix(".json") not in needed:
-                    path.unlink(missing_ok=True)
+            files = {file for name in needed for file in v2_file.all_files(cache / name)}
+            for path in set(cache.iterdir()) - files:
+                path.unlink(missing_ok=True)
 
 
 def _copy_names(plan: Plan) -> list[str]:
@@ -184,7 +230,7 @@ def forget_steps(path: Path) -> tuple[Step, ...]:
 @executor(DeleteCachedSnapshot)
 def _delete_copy(args: DeleteCachedSnapshot, _context: Context) -> str:
     copy = paths.snapshot_cache_dir() / Path(args.name).name
-    for path in (copy, snapshots.origin_file(copy)):
+    for path in v2_file.all_files(copy):
         with suppress(OSError):
             path.unlink()
     return f"{copy}: deleted"

@@ -8,17 +8,15 @@ from itertools import accumulate
 from pathlib import Path
 from typing import NamedTuple
 
-from etcdtui.model.identity import share_address
 from etcdtui.ops.shared.backups import encryption
 from etcdtui.ops.shared.backups.ownership import find_break
 from etcdtui.ops.shared.backups.series import Series, find_endings, group, were_saved_at_once
-from etcdtui.ops.shared.backups.snapshots import Break, Origin, Saved
+from etcdtui.ops.shared.backups.snapshots import Break, Saved
 
 SUFFIXES = (".db", f".db{encryption.SUFFIX}")
 """The suffixes of generated names. Retention ignores a file that the operator gave another suffix."""
 _GENERATED = re.compile(r"(?:[0-9a-f]+|unknown)-\d{8}T\d{6}Z-.+-[0-9a-f]{6}\.db(?:\.age)?")
 """The names of `save_snapshot.file_for`."""
-_MAX_DOUBTFUL = 10
 _DAY = 86400.0
 
 
@@ -31,6 +29,8 @@ class Kept(StrEnum):
     TWIN = "may be of another cluster with this ID"
     OTHER_ID = "another cluster ID, as before a restore"
     DOUBT = "the newest whose owner is in doubt"
+    TRUSTED = "the last from a member that was not suspected"
+    V2_KEYS = "the last with all v2 keys"
     MARKS_LOSS = "the first after a data loss"
     HIGHEST = "the highest revision"
     YOUNG = "younger than the minimum age"
@@ -161,37 +161,41 @@ def _beyond_keep(
             reason = Kept.YOUNG
         beyond.append((item, reason))
 
-    before_doubt = [item for item, _ in beyond if item.origin.number < series.link.proven_from]
-    newest = _newest_of_each_address(before_doubt)
-    doubtful = {item.path for item in newest if not _is_continued(item, newest, series)}
-    for at, (item, reason) in enumerate(beyond):
-        if reason is None and item.path in doubtful:
-            beyond[at] = (item, Kept.DOUBT)
-    return beyond + named
+    irreplaceable = _irreplaceable(series)
+    return [(item, reason or irreplaceable.get(item.path)) for item, reason in beyond] + named
 
 
-def _newest_of_each_address(doubtful: list[Saved]) -> list[Saved]:
-    """Each address may have led to another cluster, whose last backup this is."""
-    newest: list[Saved] = []
-    for item in reversed(doubtful):
-        if not any(_have_one_address(item.origin, other.origin) for other in newest):
-            newest.append(item)
-        if len(newest) == _MAX_DOUBTFUL:
-            break
-    return newest
+def _irreplaceable(series: Series) -> dict[Path, Kept]:
+    """Return the snapshots that no later one is known to replace."""
+    kept = dict.fromkeys(_doubtful(series), Kept.DOUBT)
+
+    trusted = [item for item in series.saved if not item.origin.suspicion]
+    if trusted:
+        kept.setdefault(trusted[-1].path, Kept.TRUSTED)
+
+    with_v2 = [item for item in series.saved if item.origin.v2 and item.origin.v2.is_complete]
+    with_v2 = [item for item in with_v2 if item.origin.has_v2_file]
+    if with_v2:
+        kept.setdefault(with_v2[-1].path, Kept.V2_KEYS)
+    return kept
 
 
-def _is_continued(item: Saved, others: list[Saved], series: Series) -> bool:
-    """Return whether one of the others is a later backup of the same cluster, without any doubt."""
-    number = item.origin.number
-    return any(series.links[other.path.name].proven_from <= number < other.origin.number for other in others)
+def _doubtful(series: Series) -> list[Path]:
+    """Return the last snapshot before each doubt. It may be the last backup of another cluster."""
+    last_of_stretch = {series.links[item.path.name].proven_from: item for item in series.saved}
+    last_of_process = {_process_of(item): item for item in series.saved}
+
+    doubtful = []
+    for item in last_of_stretch.values():
+        later = last_of_process[_process_of(item)]
+        is_continued = later is not item and later.origin.identity.shares_process(item.origin.identity)
+        if not is_continued and item.origin.number < series.link.proven_from:
+            doubtful.append(item.path)
+    return doubtful
 
 
-def _have_one_address(one: Origin, other: Origin) -> bool:
-    if one.location.addresses or other.location.addresses:
-        return share_address(one.location, other.location)
-    # The first releases recorded only the name, which is the address for ``--endpoints``.
-    return one.cluster == other.cluster
+def _process_of(item: Saved) -> tuple[str, float | None]:
+    return item.origin.witness.member, item.origin.witness.started
 
 
 def _protection(item: Saved, series: Series) -> Kept | None:

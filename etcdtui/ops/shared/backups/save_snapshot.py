@@ -4,7 +4,7 @@ import os
 import re
 import secrets
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 from email.utils import parsedate_to_datetime
 from functools import cache, partial
@@ -13,17 +13,16 @@ from typing import Any, NamedTuple
 
 from etcdtui.config.profiles import Snapshots
 from etcdtui.debug_log import suppress
-from etcdtui.errors import EtcdError, EtcdtuiError, NotPermitted, ProviderError, UsageError
+from etcdtui.errors import EtcdError, EtcdtuiError, ProviderError, UsageError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
-from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus, State
+from etcdtui.model.cluster import Alarm, ClusterState, EndpointRow, EndpointStatus, State
 from etcdtui.model.distributions import BOOTSTRAP_PREFIX
 from etcdtui.model.identity import Identity
-from etcdtui.model.releases.versions import may_have_v2_api
 from etcdtui.model.state.quorum import is_healthy_voter, quorum_status
 from etcdtui.model.state.space import time_for
-from etcdtui.model.text import describe_v2_keys, name_list, plural, sanitize
-from etcdtui.ops.shared.backups import encryption, ownership, series, snapshots
+from etcdtui.model.text import name_list, plural, sanitize
+from etcdtui.ops.shared.backups import encryption, ownership, series, snapshots, v2_file
 from etcdtui.ops.shared.backups.address import is_address, parse
 from etcdtui.ops.shared.backups.snapshots import Origin, Saved, SeriesLink, SnapshotError, SnapshotStatus
 from etcdtui.ops.shared.backups.store import Pruned, SnapshotStore
@@ -32,13 +31,13 @@ from etcdtui.user_files import user_path
 _TRANSFER_TIMEOUT = 3600.0
 _COUNT_TIMEOUT = 30.0
 _CLOCK_TIMEOUT = 2.0
-_V2_TIMEOUT = 5.0
+_READ_TIMEOUT = 5.0
 
 
 def source(state: ClusterState, member: str = "") -> EndpointRow:
     """Return the voter to save from: a healthy follower, else the leader, else the one with the newest data.
 
-    A member that has lost writes comes last, and a member that a running plan changes is avoided.
+    A member that is corrupt or has lost writes comes last, and one that a running plan changes is avoided.
     Raises ProviderError if no voter answers.
 
     Args:
@@ -55,12 +54,27 @@ def source(state: ClusterState, member: str = "") -> EndpointRow:
 
     def rank(row: EndpointRow) -> tuple[bool, bool, int, bool, bool, str]:
         healthy = is_healthy_voter(state, row)
-        is_behind = any(gap.behind == row.member_id for gap in state.revision_gaps)
         newest = 0 if healthy else -status_of(row).revision
         may_stop = row.activity is not None
-        return is_behind, not healthy, newest, may_stop, row.state is State.LEADER, row.name
+        return (
+            bool(known_fault(state, row)),
+            not healthy,
+            newest,
+            may_stop,
+            row.state is State.LEADER,
+            row.name,
+        )
 
     return min(answering, key=rank)
+
+
+def known_fault(state: ClusterState, row: EndpointRow) -> str:
+    """Return the reason why the last poll speaks against a member's data; empty if it does not."""
+    if Alarm(row.member_id or 0, "CORRUPT") in (state.alarms or ()):
+        return f"a CORRUPT alarm names {sanitize(row.name)}"
+    if any(gap.behind == row.member_id for gap in state.revision_gaps):
+        return f"{sanitize(row.name)} has lost writes"
+    return ""
 
 
 def revisions_behind(state: ClusterState, row: EndpointRow, saved: int | None = None) -> int | None:
@@ -126,9 +140,17 @@ class SaveResult(NamedTuple):
     name: str
     status: SnapshotStatus
     origin: Origin
+    set_aside: str = ""
+    """See `Stored.set_aside`."""
+    omission: str = ""
+    """Says which v2 keys may be missing; empty if the backup is complete."""
 
     def sentence(self) -> str:
         keys = f", {plural(self.origin.keys, 'key')}" if self.origin.keys is not None else ""
+        if self.origin.v2 and self.origin.has_v2_file:
+            keys += (
+                f", and {plural(self.origin.v2.keys, 'v2 key')} in {sanitize(v2_file.name_for(self.name))}"
+            )
         member = f"{sanitize(self.origin.member)} (etcd {sanitize(self.origin.version)})"
         return f"{self.store.location(self.name)}: {self.status.sentence()}{keys}; from {member}"
 
@@ -147,68 +169,83 @@ class SaveResult(NamedTuple):
             "sha256": self.status.sha256,
             "hash": self.status.hash,
             "keys": self.origin.keys,
+            "v2_keys": self.origin.v2.keys if self.origin.v2 else None,
+            "confirmed_by": list(self.origin.confirmed_by),
         }
+
+
+class Destination(NamedTuple):
+    """Where and how a snapshot is stored."""
+
+    store: SnapshotStore
+    cluster: str
+    """The cluster's name, for the record."""
+    name: str = ""
+    """Of the file; empty to generate one."""
+    recipient: str = ""
+    """The public key to encrypt for; empty for no encryption."""
+    keep: int = 0
+    """With `days`, the retention that the caller applies afterwards, for the record."""
+    days: float = 0
+    spares_named: bool = False
+    """See `SeriesLink.spares_named`."""
+
+
+class Trust(NamedTuple):
+    """The evidence on a member's data. See the same fields of `Origin`."""
+
+    confirmed_by: tuple[str, ...] = ()
+    suspicion: str = ""
 
 
 def save(
     api: EtcdReader,
     state: ClusterState,
     row: EndpointRow,
-    store: SnapshotStore,
+    to: Destination,
     progress: Callable[[int], None],
     *,
-    cluster: str,
-    name: str = "",
-    recipient: str = "",
-    keep: int = 0,
-    days: float = 0,
-    spares_named: bool = False,
+    v2: v2_file.V2Keys | None = None,
+    judge: Callable[[], Trust] = Trust,
 ) -> SaveResult:
     """Save a member's database to a store.
 
     Args:
         progress: called with the bytes received so far.
-        cluster: the cluster's name, for the record.
-        name: of the file; empty to generate one.
-        recipient: the public key to encrypt for; empty for no encryption.
-        keep: with `days`, the retention that the caller applies afterwards, for the record.
-        spares_named: see `SeriesLink.spares_named`.
+        judge: called after the transfer. If it raises, nothing is stored.
 
     Raises:
         SnapshotError: the snapshot cannot be written, or is damaged.
         EtcdError: the connection broke.
     """
     member = status_of(row)
-    name = name or path_for(state, row, None).name + (encryption.SUFFIX if recipient else "")
+    name = to.name or path_for(state, row, None).name + (encryption.SUFFIX if to.recipient else "")
+    read_hash = cache(partial(ownership.hash_at, api))
+    trust = cache(judge)
+
+    def chunks() -> Iterator[bytes]:
+        yield from api.snapshot(_TRANSFER_TIMEOUT + time_for(member.db_size))
+        trust()
 
     def describe(status: SnapshotStatus) -> Origin:
         higher = ownership.read_store_revision(api, member.revision, status.revision)
         revision = higher or status.revision
         keys = _count_keys(api, revision) if quorum_status(state).has_quorum else None
         origin = status.origin(
-            cluster, f"{member.cluster_id:x}", row.name, member.version, keys, Identity.of(state).location
+            to.cluster, f"{member.cluster_id:x}", row.name, member.version, keys, Identity.of(state).location
         )
-        witness = ownership.read_witness(api, state, row, revision)
-        return replace(origin, witness=replace(witness, revision=higher))
+        witness = replace(ownership.read_witness(api, state, row, revision), revision=higher)
+        confirmed_by, suspicion = trust()
+        return replace(origin, witness=witness, confirmed_by=confirmed_by, suspicion=suspicion)
 
     def link(origin: Origin, earlier: list[Saved]) -> SeriesLink:
-        found = series.link_to(earlier, origin, cache(partial(ownership.hash_at, api)))
-        return replace(found, keep=keep, days=days, spares_named=spares_named)
+        found = series.link_to(earlier, origin, read_hash)
+        return replace(found, keep=to.keep, days=to.days, spares_named=to.spares_named)
 
-    chunks = api.snapshot(_TRANSFER_TIMEOUT + time_for(member.db_size))
-    status, origin = store.save(name, chunks, member.db_size, describe, progress, recipient, link)
-    return SaveResult(store, name, status, origin)
-
-
-def v2_warning(api: EtcdReader, row: EndpointRow) -> str:
-    """Return a warning if a member has keys that a snapshot leaves out, else an empty string."""
-    try:
-        keys = api.v2_keys(_V2_TIMEOUT) if may_have_v2_api(status_of(row).version) else ()
-    except NotPermitted:
-        return "the v2 API is enabled, and a snapshot leaves out its keys"
-    except EtcdtuiError:
-        return ""
-    return f"a snapshot leaves out the {describe_v2_keys(keys)}" if keys else ""
+    stored = to.store.save(
+        name, chunks(), member.db_size, describe, progress, to.recipient, link, v2=v2, read_hash=read_hash
+    )
+    return SaveResult(to.store, name, *stored, omission=v2.problem if v2 else "")
 
 
 def restore_needs(api: EtcdReader, state: ClusterState) -> str:
@@ -231,7 +268,7 @@ def _has_bootstrap_key(api: EtcdReader) -> bool:
     """Recognize k3s and RKE2 without access to their hosts. The key ends with a hash of the token."""
     with suppress(EtcdtuiError):
         page = api.read_range(
-            *prefix_range(BOOTSTRAP_PREFIX), _V2_TIMEOUT, limit=1, serializable=True, keys_only=True
+            *prefix_range(BOOTSTRAP_PREFIX), _READ_TIMEOUT, limit=1, serializable=True, keys_only=True
         )
         return any(re.fullmatch(BOOTSTRAP_PREFIX + b"[0-9a-f]{12}", kv.key) for kv in page.keys)
     return False

@@ -32,7 +32,7 @@ from etcdtui.config.profiles import Profile, Snapshots
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, os_errors
 from etcdtui.etcd.storage.database import DAMAGED, Database, read_file
-from etcdtui.etcd.storage.stream_hash import Contents
+from etcdtui.etcd.storage.stream_hash import Contents, DatabaseHash
 from etcdtui.model.formats import newer
 from etcdtui.model.identity import Identity, Process, Relation
 from etcdtui.model.location import Location
@@ -189,6 +189,18 @@ class SeriesLink:
 
 
 @dataclass(frozen=True, slots=True)
+class V2Record:
+    """Describes the keys of the v2 API that were saved beside a snapshot."""
+
+    keys: int = 0
+    stored: int = 0
+    """The size of their file in bytes; 0 if there is none."""
+    sha256: str = ""
+    """Of the file's content before encryption."""
+    is_complete: bool = True
+
+
+@dataclass(frozen=True, slots=True)
 class Origin:
     """The record that etcdtui writes next to a snapshot."""
 
@@ -218,6 +230,16 @@ class Origin:
     witness: Witness = field(default_factory=Witness)
     link: SeriesLink | None = None
     """None in records of earlier versions, and for the data of a stopped member."""
+    confirmed_by: tuple[str, ...] = ()
+    """The other voters whose HashKV was the same as the member's."""
+    suspicion: str = ""
+    """The reason why the member's data may be wrong, if the operator has saved it anyway."""
+    v2: V2Record | None = None
+    """None if the save did not look for v2 keys."""
+
+    @property
+    def has_v2_file(self) -> bool:
+        return self.v2 is not None and self.v2.stored > 0
 
     @property
     def store_revision(self) -> int | None:
@@ -415,8 +437,11 @@ def snapshot_status(path: Path, *, copies: bool = False) -> SnapshotStatus:
     Raises SnapshotError if the file is not a snapshot, is incomplete or is damaged.
     """
     size, digest = check(path)
-    if size % _SECTOR != TRAILER and not copies:
-        raise SnapshotError(f"{path}: {NO_CHECKSUM}: it cannot be verified", "use a snapshot that etcd saved")
+    if size % _SECTOR != TRAILER:
+        if not copies:
+            hint = "use a snapshot that etcd saved"
+            raise SnapshotError(f"{path}: {NO_CHECKSUM}: it cannot be verified", hint)
+        check_pages(path)
     return checked_status(path, size, digest)
 
 
@@ -465,7 +490,31 @@ def check(path: Path) -> tuple[int, str]:
         raise SnapshotError(f"{path}: {reason}", "copy it again, or wait if it is still being copied")
     if size % _SECTOR:
         raise SnapshotError(f"{path}: damaged: wrong checksum", _USE_ANOTHER)
+    _require_as_recorded(path, checksum.missing())
     return size, checksum.missing()
+
+
+def _require_as_recorded(path: Path, digest: str) -> None:
+    """Raise SnapshotError if a file without a checksum is a snapshot that has lost it, and has changed."""
+    record = None
+    with suppress(OSError):
+        record = parse_origin(origin_file(path).read_bytes())
+    if record is None or (isinstance(record, Origin) and record.sha256 == digest):
+        return
+    hint = f"{_USE_ANOTHER}; if {origin_file(path).name} is left from an earlier file, delete that record"
+    raise SnapshotError(f"{path}: damaged or incomplete: it lacks the checksum of its record", hint)
+
+
+def check_pages(path: Path) -> None:
+    """Raise SnapshotError if pages of a database are missing, as in a copy that was made during a write."""
+    database = DatabaseHash()
+    for block in blocks(path):
+        database.add(block)
+    try:
+        database.end()
+    except ValueError as error:
+        hint = f"copy it again while etcd is stopped, or {_USE_ANOTHER}"
+        raise SnapshotError(f"{path}: the database is damaged: {error}", hint) from None
 
 
 def check_head(path: Path | str, head: bytes) -> None:
@@ -499,11 +548,17 @@ def origin_file(path: Path) -> Path:
     return path.with_name(f"{path.name}.json")
 
 
-def origin_of(path: Path) -> Origin | None:
-    """Return the record of a local snapshot; None if it has none, or the record is for a different file."""
+def origin_of(path: Path, status: SnapshotStatus | None = None) -> Origin | None:
+    """Return the record of a local snapshot; None if it has none, or the record is for a different file.
+
+    Args:
+        status: of the verified file. It also identifies a snapshot that has lost its checksum.
+    """
     try:
         origin = parse_origin(origin_file(path).read_bytes())
         actual = stated_checksum(path)
+        if status is not None and not status.complete:
+            actual = (status.size + TRAILER, status.sha256)
         return origin if isinstance(origin, Origin) and actual == (origin.size, origin.sha256) else None
     except OSError, ValueError:
         return None
@@ -523,6 +578,9 @@ def parse_origin(record: bytes) -> Origin | Unknown | None:
             data["location"] = Location.from_json(data["location"])
         data["witness"] = msgspec.convert(data.get("witness", {}), Witness)
         data["link"] = msgspec.convert(data.get("link"), SeriesLink | None)
+        data["v2"] = msgspec.convert(data.get("v2"), V2Record | None)
+        data["confirmed_by"] = msgspec.convert(data.get("confirmed_by", ()), tuple[str, ...])
+        data["suspicion"] = msgspec.convert(data.get("suspicion", ""), str)
         # Ignore fields that a later version has added.
         origin = Origin(**{"format": 0, **{key: data[key] for key in data if key in Origin.__slots__}})
         numbers = (

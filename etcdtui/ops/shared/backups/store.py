@@ -1,12 +1,14 @@
 """Saves, lists, verifies and deletes the snapshots in one directory or bucket folder.
 
 An unencrypted snapshot is stored as etcd sent it. Its record, ``<name>.json``, is written last. So a snapshot
-without a record is incomplete or was not saved by etcdtui, and it is never listed or deleted.
+without a record is incomplete or was not saved by etcdtui, and it is never listed or deleted. Its v2 keys,
+``<name>.v2``, are encrypted, verified and deleted with it.
 """
 
+import hashlib
 import json
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import contextmanager, nullcontext
+from contextlib import ExitStack, contextmanager, nullcontext
 from dataclasses import asdict, dataclass, field, replace
 from pathlib import Path
 from queue import SimpleQueue
@@ -15,7 +17,8 @@ from typing import NamedTuple
 from etcdtui.etcd.storage.stream_hash import DatabaseHash
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.model.unknown import Unknown
-from etcdtui.ops.shared.backups import encryption, retention, snapshots
+from etcdtui.ops.shared.backups import encryption, replacing, retention, snapshots, v2_file
+from etcdtui.ops.shared.backups.ownership import HashAt, no_hash
 from etcdtui.ops.shared.backups.snapshots import (
     Checksum,
     Origin,
@@ -23,6 +26,7 @@ from etcdtui.ops.shared.backups.snapshots import (
     SeriesLink,
     SnapshotError,
     SnapshotStatus,
+    V2Record,
 )
 from etcdtui.ops.shared.backups.storage import (
     Directory,
@@ -91,6 +95,15 @@ class Listing(NamedTuple):
     """The complete snapshots, oldest first. Their paths are relative to the store."""
     damaged: tuple[str, ...]
     """One message for each incomplete snapshot and each unreadable record."""
+
+
+class Stored(NamedTuple):
+    """The result of a save."""
+
+    status: SnapshotStatus
+    origin: Origin
+    set_aside: str = ""
+    """Says where the earlier file of that name is now, and why; empty if there was none to keep."""
 
 
 class Pruned(NamedTuple):
@@ -177,6 +190,8 @@ class SnapshotStore:
                 damaged.append(f"{self.location(name)}: incomplete: {sizes_text}")
             elif not self._was_overwritten(name, origin):
                 saved.append(Saved(Path(name), origin))
+                if origin.v2 and origin.v2.stored not in (0, sizes.get(v2_file.name_for(name))):
+                    damaged.append(f"{self.location(v2_file.name_for(name))}: missing or incomplete")
         pairs = zip(names, origins, strict=True)
         # An empty object is a placeholder of another tool.
         unreadable = [origin.reason for name, origin in pairs if isinstance(origin, Unknown) and sizes[name]]
@@ -230,59 +245,101 @@ class SnapshotStore:
         progress: Callable[[int], None],
         recipient: str = "",
         link: Callable[[Origin, list[Saved]], SeriesLink] | None = None,
-    ) -> tuple[SnapshotStatus, Origin]:
+        *,
+        v2: v2_file.V2Keys | None = None,
+        read_hash: HashAt = no_hash,
+    ) -> Stored:
         """Verify a snapshot while it is written, then write its record. Every save goes through here.
 
-        An existing snapshot of that name is replaced only when the new one is complete.
+        An existing snapshot of that name is replaced only when the new one is complete. It stays under
+        another name if the new one may lack its data.
 
         Args:
             describe: returns the record for the verified snapshot.
             progress: called with the bytes received so far.
             recipient: the public key to encrypt for; empty for no encryption.
             link: connects the record with the earlier snapshots in the store.
+            v2: the keys of the v2 API; None if they were not looked for.
+            read_hash: asks the cluster whether it has the history of the existing snapshot.
         """
         key = encryption.parse_recipient(recipient) if recipient else None
         # List first, so that an unreachable storage fails before etcd starts to send.
         earlier = [saved for saved in self.listing(skip_denied=True).saved if saved.path.name != name]
+
+        with ExitStack() as stack:
+            # An exception inside this block discards the upload.
+            with self.storage.upload(name, expected_size) as write:
+                status, stored = self._receive(name, _blocks(chunks, progress), write, key)
+                former = None
+                if isinstance(self.storage, Directory):
+                    former = stack.enter_context(replacing.held(self.storage.path / name))
+
+            if isinstance(self.storage, Directory) and key is None:
+                # etcdutl needs a plain file. It also runs bbolt's consistency check.
+                figures = snapshots.read_with_etcdutl(self.storage.path / name)
+                status = replace(status, **figures._asdict()) if figures is not None else status
+            origin = replace(describe(status), stored=stored, v2=self._write_v2(name, status, v2, key))
+
+            reason = former.judge(origin, read_hash) if former else ""
+            if former and reason and former.origin:
+                earlier.append(Saved(Path(former.path.name), former.origin))
+            earlier = [saved for saved in earlier if saved.origin.cluster_id == origin.cluster_id]
+            origin = replace(origin, number=max((saved.origin.number for saved in earlier), default=0) + 1)
+            if link is not None:
+                origin = replace(origin, link=link(origin, earlier))
+            self._write_record(name, origin)
+
+        if not former or not reason:
+            return Stored(status, origin)
+        return Stored(
+            status, origin, f"the earlier file is kept as {self.location(former.path.name)}: {reason}"
+        )
+
+    def _receive(
+        self, name: str, blocks: Iterable[bytes], write: Write, key: object | None
+    ) -> tuple[SnapshotStatus, int]:
+        """Verify and write a snapshot. Return its status and `Origin.stored`."""
         checksum = Checksum()
         database = DatabaseHash()
         stored = 0
 
         def received(add_to_checksum: Write) -> Iterator[bytes]:
-            for block in _blocks(chunks, progress):
+            for block in blocks:
                 add_to_checksum(block)
                 yield block
                 database.add(block)
 
-        # An exception inside this block discards the upload.
-        with self.storage.upload(name, expected_size) as write:
+        def count_and_write(data: bytes) -> None:
+            nonlocal stored
+            stored += len(data)
+            write(data)
 
-            def count_and_write(data: bytes) -> None:
-                nonlocal stored
-                stored += len(data)
-                write(data)
+        with _in_background(checksum.add) as add_to_checksum:
+            if key is not None:
+                encryption.encrypt(received(add_to_checksum), count_and_write, key)
+            else:
+                # An upload to a bucket has its own thread.
+                with _in_background(write) if self.is_local else nullcontext(write) as write_block:
+                    for block in received(add_to_checksum):
+                        write_block(block)
+        return self._status(name, checksum.size, checksum.require(name), database), stored
 
-            with _in_background(checksum.add) as add_to_checksum:
-                if key is not None:
-                    encryption.encrypt(received(add_to_checksum), count_and_write, key)
-                else:
-                    # An upload to a bucket has its own thread.
-                    with _in_background(write) if self.is_local else nullcontext(write) as write_block:
-                        for block in received(add_to_checksum):
-                            write_block(block)
-            status = self._status(name, checksum.size, checksum.require(name), database)
-        if isinstance(self.storage, Directory) and key is None:
-            # etcdutl needs a plain file. It also runs bbolt's consistency check.
-            figures = snapshots.read_with_etcdutl(self.storage.path / name)
-            status = replace(status, **figures._asdict()) if figures is not None else status
-        origin = describe(status)
-        earlier = [saved for saved in earlier if saved.origin.cluster_id == origin.cluster_id]
-        last = max((saved.origin.number for saved in earlier), default=0)
-        origin = replace(origin, number=last + 1, stored=stored)
-        if link is not None:
-            origin = replace(origin, link=link(origin, earlier))
-        self._write_record(name, origin)
-        return status, origin
+    def _write_v2(
+        self, name: str, status: SnapshotStatus, v2: v2_file.V2Keys | None, key: object | None
+    ) -> V2Record | None:
+        if v2 is None:
+            return None
+        if v2.store is None:
+            return V2Record(is_complete=not v2.problem)
+
+        content = v2_file.encode(v2.store, status.sha256)
+        data = content
+        if key is not None:
+            parts = list[bytes]()
+            encryption.encrypt([content], parts.append, key)
+            data = b"".join(parts)
+        self.storage.replace(v2_file.name_for(name), data)
+        return V2Record(len(v2.keys), len(data), hashlib.sha256(content).hexdigest(), not v2.problem)
 
     def _write_record(self, name: str, origin: Origin) -> None:
         self._records.pop(name, None)
@@ -302,7 +359,30 @@ class SnapshotStore:
 
     def verify(self, name: str, identity: Path | None = None) -> SnapshotStatus:
         """Read and verify a snapshot without storing it. `identity` is the file with its secret key."""
-        return self.download(name, lambda _data: None, identity)
+        status = self.download(name, lambda _data: None, identity)
+        self.read_v2(name, self.record(name), identity)
+        return status
+
+    def read_v2(self, name: str, origin: Origin | None, identity: Path | None = None) -> bytes | None:
+        """Return the decrypted and verified file with a snapshot's v2 keys; None if it has none."""
+        if origin is not None and not origin.has_v2_file:
+            return None
+
+        file = v2_file.name_for(name)
+        location = self.location(file)
+        if file not in self.storage.sizes():
+            if origin is None:
+                return None
+            raise SnapshotError(f"{location}: the snapshot's v2 keys are missing", "copy this file with it")
+
+        content = b"".join(self.storage.blocks(file))
+        if content.startswith(encryption.MAGIC):
+            parts = list[bytes]()
+            encryption.decrypt(location, [content], parts.append, encryption.identities(identity, location))
+            content = b"".join(parts)
+        if origin and origin.v2 and hashlib.sha256(content).hexdigest() != origin.v2.sha256:
+            raise SnapshotError(f"{location}: damaged or incomplete: wrong checksum", "use another snapshot")
+        return content
 
     def download(self, name: str, write: Write, identity: Path | None = None) -> SnapshotStatus:
         """Pass the decrypted snapshot to `write`. A wrong checksum is raised only after the last chunk."""
@@ -332,7 +412,10 @@ class SnapshotStore:
 
     def delete(self, name: str) -> None:
         """Delete a snapshot. The record goes last, because `prune` ignores a snapshot without one."""
+        origin = self._records.get(name) or self.record(name)
         self.storage.delete(name)
+        if origin is not None and origin.has_v2_file:
+            self.storage.delete(v2_file.name_for(name))
         self.storage.delete(f"{name}{_RECORD_SUFFIX}")
 
     def prune(self, written: str, keep: int, days: float, now: float) -> Pruned:

@@ -3,14 +3,16 @@
 from collections.abc import Collection, Iterator
 
 from etcdtui.errors import NotPermitted
-from etcdtui.model.notes import Note, StepResult, effect, warning
+from etcdtui.model.notes import Note, StepResult, Topic, effect, harm, warning
 from etcdtui.model.settings.values import DEFAULT_QUOTA
 from etcdtui.model.state.space import is_unusable_quota
-from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.model.text import name_list, sanitize, si_bytes
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.arguments.maintenance import Compact, Defragment
 from etcdtui.ops.arguments.recovery import ClearAlarms
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, execute, executor
 from etcdtui.ops.engine.plan import Step
+from etcdtui.ops.shared.backups.snapshots import Origin
 from etcdtui.ops.shared.maintenance.checks import QUOTA_FULL_PERCENT
 from etcdtui.ops.shared.maintenance.executors import running_quota, voter
 from etcdtui.ops.shared.maintenance.steps import current_revision
@@ -21,18 +23,21 @@ CLEAR_ALARMS = Step.of(
     "Maintenance.Alarm(GET), then Alarm(DEACTIVATE) of each; "
     "if a database fills its quota, KV.Compact and Maintenance.Defragment of every voter",
 )
-_CORRUPT = "its members' data differed at that time, and this copy may be the wrong one"
 
 
-def alarm_notes(kinds: Collection[str]) -> Iterator[Note]:
-    """Yield the review's notes for the alarms in a snapshot."""
+def alarm_notes(kinds: Collection[str], origin: Origin | None = None) -> Iterator[Note]:
+    """Yield the review's notes for the alarms in a snapshot with this record."""
     if "NOSPACE" in kinds:
         yield effect(
             "the snapshot has a NOSPACE alarm, which is disarmed; "
             "if its data fills the quota, the new cluster is compacted and defragmented"
         )
-    if "CORRUPT" in kinds:
-        yield warning(f"the snapshot has a CORRUPT alarm, which is disarmed: {_CORRUPT}")
+    if "CORRUPT" in kinds and origin is not None and origin.confirmed_by:
+        others = sanitize(name_list(origin.confirmed_by), 200)
+        yield effect(f"the snapshot has a CORRUPT alarm, which is disarmed: {others} confirmed its data")
+    elif "CORRUPT" in kinds:
+        text = "the snapshot has a CORRUPT alarm, and may be of the corrupt member: use an earlier snapshot"
+        yield harm(Risk.UNVERIFIED_SNAPSHOT, text)
 
 
 @executor(ClearAlarms)
@@ -50,10 +55,10 @@ def _clear(_args: ClearAlarms, context: Context) -> StepResult:
             problems = _full_members(context, DEFAULT_QUOTA)
     except NotPermitted as error:
         problem = f"the alarms were not cleared: {error.message}"
-        return StepResult(problem, (warning(problem),))
+        return StepResult(problem, (warning(problem, topic=Topic.INCOMPLETE),))
 
     if "CORRUPT" in kinds:
-        problems.append(f"the old cluster had a CORRUPT alarm: {_CORRUPT}")
+        problems.append("the old cluster had a CORRUPT alarm: its members' data differed at that time")
     return StepResult("; ".join(results), tuple(map(warning, problems)))
 
 

@@ -5,8 +5,9 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from etcdtui.debug_log import suppress
-from etcdtui.model.notes import Note, Topic, effect, warning
+from etcdtui.model.notes import Note, Topic, effect, harm
 from etcdtui.model.text import duration, sanitize, si_bytes
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.arguments.recovery import CheckSnapshot
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, executor
@@ -28,6 +29,8 @@ class RestoreSource:
     check: Step
     """The first step of the restore, with the preconditions that concern the snapshot."""
     notes: tuple[Note, ...]
+    given: Path
+    """The file that was reviewed. It differs from `path` if it has no checksum."""
 
 
 def restore_source(
@@ -38,14 +41,16 @@ def restore_source(
     Args:
         held: the data of the stopped nodes, by name.
     """
-    origin = snapshots.origin_of(path)
-    related = lineage.lineage(status, origin, request.state, held)
+    origin = snapshots.origin_of(path, status)
     loss, *details = lineage.lost_writes(request.state, path, status, origin, held)
     notes = (replace(loss, topic=Topic.LOSS), *details)
 
     if origin is not None:
         age = duration(request.state.wall_time - origin.time)
         notes = (*notes, effect(f"the snapshot was saved {age} before this plan", topic=Topic.AGE))
+        if origin.suspicion:
+            text = f"the snapshot may have wrong data ({sanitize(origin.suspicion, 200)}): use an earlier one"
+            notes = (*notes, harm(Risk.UNVERIFIED_SNAPSHOT, text))
 
     sent = path
     copy_of = ""
@@ -55,16 +60,16 @@ def restore_source(
         sent = file_for(request.state, None, "copy", None)
         copy_of = str(path)
         call = f"copy {path} to {sent}, and append its SHA-256"
-        risk = "if etcd was running when it was copied, it may be damaged"
-        notes = (*notes, warning(f"{sanitize(path.name)} is {NO_CHECKSUM}: {risk}"))
+        proof = "it matches its record" if origin else "only the structure of its pages was verified"
+        notes = (*notes, effect(f"{sanitize(path.name)} is {NO_CHECKSUM}: {proof}"))
 
     check = Step.of(
         CheckSnapshot(str(sent), status.sha256, copy_of, tuple(nodes), status.size),
         f"check {path.name}",
         call,
-        guards=lineage.foreign_checks(status, origin, related),
+        guards=lineage.foreign_checks(status, origin, request.state, held),
     )
-    return RestoreSource(sent, status, origin, check, notes)
+    return RestoreSource(sent, status, origin, check, notes, path)
 
 
 @executor(CheckSnapshot)

@@ -1,43 +1,52 @@
 """Carries the keys of etcd's v2 API into a rebuilt cluster. Patroni's ``etcd:`` section uses them.
 
-A snapshot does not hold them. They are read from a stopped node, and written into the restored data of each
-node before it starts. A client must never see the store without them: Patroni would promote a stale replica.
+A database does not hold them. They are read from a stopped node and from the file beside the snapshot, and
+written into the restored data of each node before it starts. A client must never see the store without them:
+Patroni would promote a stale replica.
 """
 
 import json
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
 
 from msgspec import structs
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import EtcdtuiError, NodeError
+from etcdtui.errors import EtcdtuiError, NodeError, UsageError
 from etcdtui.etcd.salvage.rescue import rescue_v2
 from etcdtui.etcd.salvage.v2 import V2Data
 from etcdtui.etcd.storage.database import BLOCK
 from etcdtui.etcd.storage.raft_snapshot import parse_snapshot
+from etcdtui.etcd.v2_store import V2Store, keys_in, with_missing
 from etcdtui.model.cluster import RunState
 from etcdtui.model.formats import newer
-from etcdtui.model.notes import Note, Topic, effect, unchecked, warning
+from etcdtui.model.notes import Note, Topic, effect, harm, unchecked
 from etcdtui.model.releases.versions import may_have_v2_api
 from etcdtui.model.settings.values import is_same
 from etcdtui.model.text import describe_v2_keys, sanitize
 from etcdtui.model.unknown import Unknown
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.arguments.nodes import NodeStopped
 from etcdtui.ops.arguments.recovery import SaveV2Keys
 from etcdtui.ops.engine.action import Kind, Options, Request, option
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
 from etcdtui.ops.engine.plan import Step
-from etcdtui.ops.shared.backups import snapshots
+from etcdtui.ops.shared.backups import snapshots, v2_file
+from etcdtui.ops.shared.backups.local_copies import note_carried_keys
+from etcdtui.ops.shared.backups.snapshots import Origin, SnapshotError
+from etcdtui.ops.shared.backups.store import SnapshotStore
+from etcdtui.ops.shared.backups.v2_file import V2Keys
 from etcdtui.ops.shared.recovery.member_files import copy_files, node_etcd, work_directory
+from etcdtui.ops.shared.recovery.restore_source import RestoreSource
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import data_of, lifecycle_of, offline_tools
 from etcdtui.providers.offline.data_dir import DataFiles
 from etcdtui.tasks import parallel
 
 _PATRONI = "if Patroni uses them, stop its replicas first, or a stale one can promote itself"
+_STALE = "if Patroni uses them, start the node with the newest PostgreSQL data first"
 _RESTORED = f"snap/{1:016x}-"
 """The name prefix of the raft snapshot that a restore writes. The first election starts term 2."""
 
@@ -49,6 +58,8 @@ class V2Transfer:
     save: SaveV2Keys | None = None
     loss: str = ""
     kept: Sequence[str] | Unknown = ()
+    restored: Sequence[str] = ()
+    """The keys that come from the snapshot's file."""
 
     @property
     def path(self) -> str:
@@ -67,8 +78,10 @@ class V2Transfer:
     def around(self, *notes: Note | str) -> Iterator[Note | str]:
         """Yield the notes of a review, with any loss first and the kept keys last."""
         if self.loss:
-            yield warning(f"{self.loss}; {_PATRONI}", topic=Topic.LOSS)
+            yield harm(Risk.DATA_LOSS, f"{self.loss}; {_PATRONI}", topic=Topic.LOSS)
         yield from notes
+        if self.restored:
+            yield effect(f"brought back with the snapshot: {describe_v2_keys(self.restored)}; {_STALE}")
         if isinstance(self.kept, Unknown):
             yield unchecked("whether there are v2 keys, which this plan would keep", self.kept.reason)
         elif self.kept:
@@ -94,37 +107,105 @@ class DirectoryOption(Options):
     directory = directory_option("for the snapshot and temporary copies")
 
 
-def plan_transfer(request: Request, nodes: Sequence[str], *, is_recovery: bool = False) -> V2Transfer:
+def plan_restore_transfer(request: Request, nodes: Sequence[str], source: RestoreSource) -> V2Transfer:
+    """Like `plan_transfer`, and add the saved v2 keys of a snapshot that the nodes lack."""
+    if request.reader is None:
+        return V2Transfer()
+
+    backup = _read_backup(source.given, source.status.sha256, source.origin)
+    was_examined = source.origin is not None and source.origin.v2 is not None
+    current = plan_transfer(request, nodes, had_none=was_examined and backup == V2Keys())
+    kept = () if isinstance(current.kept, Unknown) else current.kept
+    # Nodes that still have their keys make up for an incomplete backup.
+    loss = current.loss or ("" if kept else backup.problem)
+    if backup.store is None:
+        return replace(current, loss=loss)
+
+    if not _can_serve_v2(request, nodes):
+        return replace(
+            current, loss=f"{describe_v2_keys(backup.keys)} cannot be restored: etcd has no v2 API"
+        )
+
+    save = structs.replace(
+        current.save or SaveV2Keys(tuple(nodes), _path(request), ""),
+        snapshot=str(source.given),
+        sha256=source.status.sha256,
+        accept_damage=bool(current.loss),
+    )
+    restored = sorted(set(backup.keys) - set(kept))
+    if current.loss and not backup.problem:
+        # Like any other write since the snapshot, the newer values are given up on purpose.
+        return V2Transfer(save, restored=backup.keys)
+    return V2Transfer(save, loss, current.kept, restored)
+
+
+def _read_backup(snapshot: Path, sha256: str, origin: Origin | None) -> V2Keys:
+    """Return the v2 keys that were saved with a local snapshot."""
+    store = SnapshotStore.at(snapshot.parent)
+    try:
+        content = store.read_v2(snapshot.name, origin)
+        location = store.location(v2_file.name_for(snapshot.name))
+        saved = v2_file.decode(content, sha256, location) if content else None
+    except (SnapshotError, UsageError) as error:
+        return V2Keys(problem=f"the saved v2 keys cannot be restored: {error.message}")
+
+    is_incomplete = origin is not None and origin.v2 is not None and not origin.v2.is_complete
+    return V2Keys(
+        saved, "v2 keys may be missing, as the save could not read them all" if is_incomplete else ""
+    )
+
+
+def _versions(request: Request, nodes: Sequence[str]) -> list[str]:
+    versions = [status.version for status in request.state.answers]
+    if _has_pods(request) and not versions:
+        return [lifecycle_of(request.provider).node_release(nodes[0])]
+    return versions
+
+
+def _can_serve_v2(request: Request, nodes: Sequence[str]) -> bool:
+    """etcd 3.6 does not start on data with v2 keys, so stopped nodes are asked for their version."""
+    versions = [status.version for status in request.state.answers]
+    if not versions:
+        with suppress(EtcdtuiError):
+            versions = [lifecycle_of(request.provider).node_release(nodes[0])]
+    return all(map(may_have_v2_api, versions))
+
+
+def _path(request: Request) -> str:
+    return str(Path(DirectoryOption.of(request).directory).absolute() / f"{request.plan_id}.v2")
+
+
+def plan_transfer(
+    request: Request, nodes: Sequence[str], *, is_recovery: bool = False, had_none: bool = False
+) -> V2Transfer:
     """Plan to keep the v2 keys of the node with the newest data.
 
     Args:
         is_recovery: whether the new cluster is created from the data of the only given node.
+        had_none: whether there were no v2 keys at the time of the snapshot that is restored.
     """
     provider = request.provider
-    state = request.state
     # A diagnosis has no reader. It only asks whether the action is possible.
     if request.reader is None:
         return V2Transfer()
 
-    versions = [status.version for status in state.answers]
-    if _has_pods(request) and not versions:
-        versions = [lifecycle_of(provider).node_release(nodes[0])]
+    versions = _versions(request, nodes)
     if versions and not any(map(may_have_v2_api, versions)):
         return V2Transfer()
 
-    directory = Path(DirectoryOption.of(request).directory).absolute()
-    path = directory / f"{request.plan_id}.v2"
-    save = SaveV2Keys(tuple(nodes), str(path), request.plan_id if is_recovery else "")
+    save = SaveV2Keys(tuple(nodes), _path(request), request.plan_id if is_recovery else "")
     if _has_pods(request):
         return V2Transfer(save, kept=served_keys(request))
 
     try:
-        data = read_newest(provider, nodes, directory)
+        data = read_newest(provider, nodes, Path(save.path).parent)
     except EtcdtuiError as error:
+        if had_none or all(is_enabled(provider, node) is False for node in nodes):
+            return V2Transfer()
         return V2Transfer(loss=f"v2 keys will be lost, if there are any: {sanitize(error.message, 200)}")
 
     if data is None:
-        return _without_stored_keys(request, save, is_recovery=is_recovery)
+        return _without_stored_keys(request, save, expects_none=is_recovery or had_none)
     if data.store is None:
         return V2Transfer(loss=f"{describe_v2_keys(data.keys)} will be lost: {data.problem}")
 
@@ -132,18 +213,29 @@ def plan_transfer(request: Request, nodes: Sequence[str], *, is_recovery: bool =
     return V2Transfer(structs.replace(save, accept_damage=bool(loss)), loss, data.keys)
 
 
-def _without_stored_keys(request: Request, save: SaveV2Keys, *, is_recovery: bool) -> V2Transfer:
+def _without_stored_keys(request: Request, save: SaveV2Keys, *, expects_none: bool) -> V2Transfer:
     """If the API may be enabled, a client can still write the first v2 key before the stop."""
-    answers = [_is_enabled(request.provider, node) for node in save.nodes]
-    is_enabled = any(answer is True for answer in answers)
+    answers = [is_enabled(request.provider, node) for node in save.nodes]
     is_unknown = any(isinstance(answer, Unknown) for answer in answers)
-    if not is_enabled:
+    if True not in answers:
         return V2Transfer(save) if is_unknown else V2Transfer()
 
-    if is_recovery or served_keys(request) == ():
+    if expects_none:
+        return V2Transfer(save)
+    served = served_keys(request)
+    if served == () or (isinstance(served, Unknown) and _has_any_wal(request.provider, save.nodes)):
         return V2Transfer(save)
     loss = "the new cluster will have no v2 keys: enable-v2 is set, but none are in the data directories"
     return V2Transfer(save, loss)
+
+
+def _has_any_wal(provider: Provider, nodes: Sequence[str]) -> bool:
+    """Return whether a node still has the files in which the keys would be."""
+    for node in nodes:
+        with suppress(EtcdtuiError):
+            if any(name.endswith(".wal") for name in data_of(provider).data_files(node).list()):
+                return True
+    return False
 
 
 def _has_pods(request: Request) -> bool:
@@ -152,7 +244,7 @@ def _has_pods(request: Request) -> bool:
     return request.provider.inspector.needs_helper_pod and states != {RunState.STOPPED}
 
 
-def _is_enabled(provider: Provider, node: str) -> bool | Unknown:
+def is_enabled(provider: Provider, node: str) -> bool | Unknown:
     if (read := provider.inspector.node_config) is None:
         return False
     try:
@@ -238,7 +330,7 @@ def _save(args: SaveV2Keys, context: Context) -> str:
     is_forced = args.recovery and data_of(provider).tools is not None
     if is_forced and not offline_tools(provider).check_force_new(nodes[0], args.recovery).tool:
         result = "the v2 keys stay in the WAL"
-    elif data := read_newest(provider, nodes, path.parent):
+    elif data := _read_current(provider, args):
         is_acceptable = data.is_whole or args.accept_damage
         if data.store is None or not is_acceptable:
             hint = "stop all nodes and plan again: the review then shows the loss"
@@ -251,15 +343,36 @@ def _save(args: SaveV2Keys, context: Context) -> str:
         if data.problem:
             result += f"; {data.problem}"
 
+    if args.snapshot:
+        store = with_missing(store, _reviewed_backup(args))
+        result = f"{path}: {describe_v2_keys(keys_in(store))}"
+
     with suppress(OSError, ValueError, KeyError, TypeError):
         # In a resumed plan, the node with the newest data may be archived already.
         if json.loads(path.read_bytes())["position"] > position:
             return f"{path} has newer v2 keys"
 
     content = json.dumps({"format": 1, "position": position, "store": store}).encode()
+    note_carried_keys(path)
     with snapshots.atomic_writer(path, len(content)) as write:
         write(content)
     return result
+
+
+def _read_current(provider: Provider, args: SaveV2Keys) -> V2Data | None:
+    if args.snapshot and args.accept_damage:
+        # A damaged store may be older than the snapshot's.
+        return None
+    return read_newest(provider, args.nodes, Path(args.path).parent)
+
+
+def _reviewed_backup(args: SaveV2Keys) -> V2Store:
+    snapshot = Path(args.snapshot)
+    backup = _read_backup(snapshot, args.sha256, snapshots.origin_of(snapshot))
+    if backup.store is None:
+        problem = backup.problem or f"the v2 keys of {snapshot} are gone"
+        raise SnapshotError(problem, "put their file back and resume the plan")
+    return backup.store
 
 
 def add_saved_keys(provider: Provider, node: str, path: str) -> None:

@@ -11,8 +11,10 @@ import pytest
 
 from etcdtui.errors import NodeError
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.location import Location
 from etcdtui.model.notes import NoteKind
 from etcdtui.model.unknown import Unknown
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.arguments.recovery import StageRestore
 from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.executors import EXECUTORS, Context
@@ -20,8 +22,10 @@ from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.engine.preconditions import RunningChecks
 from etcdtui.ops.preconditions import PRECONDITIONS
 from etcdtui.ops.shared.backups import snapshots
-from etcdtui.ops.shared.backups.lineage import Lineage, _behind, lineage
+from etcdtui.ops.shared.backups.lineage import Lineage, _behind, foreign_checks, lineage
 from etcdtui.ops.shared.backups.snapshots import Origin, snapshot_status
+from etcdtui.ops.shared.backups.store import SnapshotStore
+from etcdtui.ops.shared.recovery.alarms import alarm_notes
 from etcdtui.ops.shared.recovery.disk_space import missing_space
 from etcdtui.ops.shared.recovery.restore_source import RestoreSource, restore_source
 from etcdtui.providers.offline.data_dir import Disk, StoredData, measure
@@ -111,6 +115,27 @@ def test_snapshot_lineage_is_determined_from_ids_and_peer_urls(saved: Path, tmp_
         (theirs, Lineage.OTHER),
     ):
         assert lineage(unread, origin, here, {}) is related, origin
+
+
+@pytest.mark.parametrize(
+    ("name", "host", "revision", "is_refused"),
+    [
+        pytest.param("", "here", 10, False, id="own"),
+        pytest.param("alias", "here", 10, False, id="another profile of this cluster"),
+        pytest.param("staging", "", 1, True, id="doubt under another name"),
+        pytest.param("", "lost", 1, False, id="new hosts of a lost cluster"),
+        pytest.param("", "twin", 10, True, id="other hosts with data"),
+    ],
+)
+def test_doubtful_owner_needs_a_waiver(saved, name, host, revision, is_refused):
+    def on(host):
+        return Location((("peer", host),), (("host", host),)) if host else Location()
+
+    state = replace(says(simple(3), revision=revision), location=on("here"))
+    members = tuple(replace(member, peer_urls=("http://localhost:2380",)) for member in state.members)
+    state = replace(state, members=members)
+    origin = Origin(name or state.name, f"{CLUSTER:x}", "n1", "", 0, 0, "", location=on(host))
+    assert bool(foreign_checks(snapshot_status(saved), origin, state, {})) is is_refused
 
 
 def test_lost_writes_are_computed_from_the_data_of_stopped_nodes() -> None:
@@ -239,3 +264,22 @@ def test_disk_is_measured_for_a_data_directory_that_does_not_exist_yet(tmp_path:
     assert missing.path == f"{tmp_path}/not yet/there"
     free = shutil.disk_usage(tmp_path).free
     assert abs(there.free - free) < free / 10
+
+
+@pytest.mark.parametrize(
+    ("changes", "alarms", "is_refused"),
+    [
+        ({}, (), False),
+        ({"suspicion": "n1 differs"}, (), True),
+        ({}, ("CORRUPT",), True),
+        ({"confirmed_by": ("n2",)}, ("CORRUPT",), False),
+    ],
+)
+def test_data_that_may_be_corrupt_needs_a_waiver(saved, tmp_path, changes, alarms, is_refused):
+    def describe(status):
+        return replace(status.origin("lab", f"{CLUSTER:x}", "n1"), **changes)
+
+    SnapshotStore.at(tmp_path).save("a.db", [saved.read_bytes()], 0, describe, id)
+    source = planned(tmp_path / "a.db", simple(3), Disks(1000))
+    risks = {note.risk for note in (*source.notes, *alarm_notes(alarms, source.origin))}
+    assert (Risk.UNVERIFIED_SNAPSHOT in risks) is is_refused

@@ -5,6 +5,7 @@ import contextlib
 import pytest
 
 from etcdtui.errors import Refused
+from etcdtui.ops.engine.consent import Consent
 from etcdtui.ops.engine.plan import Outcome
 from tests.providers.local.support import etcdctl
 from tests.support.consoles import cluster, console, do, done, prepare, ready
@@ -62,11 +63,15 @@ def test_restore_fails_with_the_fix_if_the_keys_fill_the_quota(tmp_path):
 
 
 @pytest.mark.timeout(120)
-def test_corrupt_alarm_in_a_snapshot_is_disarmed_with_a_warning(tmp_path):
+def test_snapshot_with_a_corrupt_alarm_needs_its_own_waiver(tmp_path):
     with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:
         raise_alarm(provider.seeds()[0], ready(session, 1).leader_id, "CORRUPT")
-        review, result = restored(provider, session, tmp_path / "corrupt.db")
-        assert "warning: the snapshot has a CORRUPT alarm" in review
+        etcdctl(provider, "snapshot", "save", file := str(tmp_path / "corrupt.db"))
+        plan = prepare(session, "restore", options={"snapshot": file})
+        refused = session.execute(plan, consent=Consent(waived=frozenset({"quorum-after-loss"})))
+        assert refused.outcome is Outcome.REFUSED and "has a CORRUPT alarm" in refused.message
+        waived = frozenset({"quorum-after-loss", "snapshot-is-intact"})
+        result = session.execute(plan, consent=Consent(waived=waived))
         assert "CORRUPT" in " ".join(done(result).summary.to_json()["warnings"])
         assert etcdctl(provider, "put", "again", "1").strip() == "OK"
 

@@ -4,8 +4,9 @@ from pathlib import Path
 
 import pytest
 
+from etcdtui import paths
+from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import GuardRefused, NodeError
-from etcdtui.ops.engine.review import summary
 from tests.ops.actions.recovery.stores import swap, v2_cluster
 from tests.providers.local.support import etcdctl
 from tests.support.aged_state import Gateway
@@ -46,12 +47,15 @@ def test_restore_keeps_keys_that_were_written_after_the_review_and_before_a_resu
         assert not [line for line in plan.consequences if "v2 key" in line]
         node = swap(gateway, 2)
         cut_off(session, plan, [step.verb for step in plan.steps].index("data.shelve"), "demo")
+        (carried,) = (Path(step.args["path"]) for step in plan.steps if step.verb == "v2.save")
+        assert session.interrupted() and carried.exists()
         provider.start_node("n1")
         ready(session, 1)
         later = gateway.v2("PUT", "/pg/status", value="4711")
         kill(provider, session, "n1")
         done(session.execute(session.resume(*session.interrupted()), accept_data_loss=True))
         assert (gateway.v2("GET", "/pg/config"), gateway.v2("GET", "/pg/status")) == (node, later)
+        assert not carried.exists()
 
 
 def test_first_v2_key_is_kept_if_the_settings_cannot_be_read(tmp_path, monkeypatch):
@@ -68,23 +72,59 @@ def test_first_v2_key_is_kept_if_the_settings_cannot_be_read(tmp_path, monkeypat
         assert gateway.v2("GET", "/pg/config") == node
 
 
-def test_reviews_lead_with_the_keys_that_are_lost(tmp_path, monkeypatch):
-    def first_line(action, **options):
-        return summary(prepare(session, action, options=options), ())[0].text
+def test_losing_keys_needs_consent_unless_the_snapshot_has_them(tmp_path, monkeypatch):
+    def loss(snapshot):
+        plan = prepare(session, "restore", options={"snapshot": str(snapshot)})
+        return " ".join(
+            refusal.reason for refusal in session.verdicts(plan) if refusal.check.name == "data-kept"
+        )
 
     def no_etcd(*args):
         raise NodeError("no etcd")
 
     with v2_cluster(tmp_path, 1) as (provider, session, gateway):
         swap(gateway, 1)
-        assert first_line("snapshot-save") == "a snapshot leaves out the 1 v2 key (/pg/config)"
+        done(do(session, "snapshot-save", directory=str(tmp_path / "own")))
+        (own,) = (tmp_path / "own").glob("*.db")
         etcdctl(provider, "snapshot", "save", saved := str(tmp_path / "saved.db"))
         kill(provider, session, "n1")
+        assert not loss(saved)
+
         monkeypatch.setattr("etcdtui.ops.shared.recovery.v2_keys.node_etcd", no_etcd)
-        assert first_line("restore", snapshot=saved).startswith("1 v2 key (/pg/config) will be lost")
+        assert loss(saved).startswith("1 v2 key (/pg/config) will be lost")
+        assert not loss(own)
         assert "all of its data" not in str(prepare(session, "recover-quorum").steps)
+
         Path(provider.data_files("n1").path).rename(tmp_path / "gone")
-        assert first_line("restore", snapshot=saved).startswith("the new cluster will have no v2 keys")
+        assert loss(saved).startswith("the new cluster will have no v2 keys")
+        assert not loss(own)
+        Path(f"{own}.v2").unlink()
+        assert loss(own)
+
+
+@pytest.mark.parametrize("hidden", [[], ["/pg/_hidden"]], ids=["from the API", "from the files"])
+def test_restore_brings_back_the_keys_of_an_encrypted_snapshot(tmp_path, monkeypatch, hidden):
+    identity = pytest.importorskip("pyrage").x25519.Identity.generate()
+    (tmp_path / "key").write_text(str(identity))
+    monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path / "data"))
+    with v2_cluster(tmp_path, 1) as (_, session, gateway):
+        saved = {key: gateway.v2("PUT", key, value="é") for key in ("/pg/deleted", *hidden)}
+        saved["/pg/leader"] = gateway.v2("PUT", "/pg/leader", value="a", ttl=9000)
+        swap(gateway, 1)
+        session.snapshots = Snapshots(recipient=str(identity.to_public()))
+        done(do(session, "snapshot-save", directory=str(tmp_path / "own")))
+        (own,) = (tmp_path / "own").glob("*.age")
+        assert b"/pg/" not in b"".join(file.read_bytes() for file in own.parent.iterdir())
+
+        for key in saved:
+            gateway.v2("DELETE", key)
+        saved["/pg/config"] = swap(gateway, 2)
+        done(do(session, "restore", override="demo", snapshot=str(own), identity=str(tmp_path / "key")))
+        for key, node in saved.items():
+            assert gateway.v2("GET", key) | {"ttl": 0} == node | {"ttl": 0}
+        assert swap(gateway, 1)["modifiedIndex"] > saved["/pg/config"]["modifiedIndex"]
+        assert not list((tmp_path / "data").rglob("*.v2"))
+        assert not list(paths.snapshot_cache_dir().iterdir())
 
 
 def test_v2_api_cannot_be_turned_off_while_it_has_keys(tmp_path):

@@ -27,6 +27,9 @@ class SavedMember:
     def v2_keys(self, _timeout):
         return ()
 
+    def v2_store(self, _timeout):
+        return None
+
     def snapshot(self, _timeout: float) -> Iterator[bytes]:
         yield from (self.whole[at : at + 32768] for at in range(0, len(self.whole), 32768))
 
@@ -37,13 +40,18 @@ class SavedMember:
 
 
 def save(
-    store: SnapshotStore, api: Any, *, cluster_id: int = 0xC1, recipient: str = ""
+    store: SnapshotStore,
+    api: Any,
+    *,
+    cluster_id: int = 0xC1,
+    recipient: str = "",
+    name: str = "",
+    v2: Any = None,
 ) -> tuple[str, Origin]:
     """Save a snapshot; return its name and record."""
     cluster = snapshot([up(1, cluster_id=cluster_id, revision=40)])
-    result = save_snapshot.save(
-        api, cluster, cluster.rows[0], store, lambda _size: None, cluster="prod", recipient=recipient
-    )
+    to = save_snapshot.Destination(store, "prod", name, recipient)
+    result = save_snapshot.save(api, cluster, cluster.rows[0], to, lambda _size: None, v2=v2)
     return result.name, result.origin
 
 

@@ -65,9 +65,9 @@ def test_action_saves_to_an_address_and_prunes(any_s3: None, saved: Path) -> Non
     (step,) = SNAPSHOT_SAVE.plan(request(Snapshots(), directory=where, keep=1)).steps
     assert f" > {where}/" in step.call
     member = SavedMember(saved.read_bytes())
-    context = SimpleNamespace(state=lambda: CLUSTER, reader=lambda _url: member)
+    context = SimpleNamespace(state=lambda: CLUSTER, reader=lambda _url: member, provider=None)
     for _ in range(2):
-        text = EXECUTORS[step.verb](step.args, cast("Any", context))
+        text = EXECUTORS[step.verb](step.args, cast("Any", context)).text
     assert "SHA-256 verified" in text and "; deleted, beyond the last 1: " in text
     assert len(SnapshotStore.at(where).listing().saved) == 1
     with pytest.raises(UsageError, match="not an object storage address"):

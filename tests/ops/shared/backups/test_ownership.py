@@ -18,7 +18,7 @@ from etcdtui.ops.shared.backups import series
 from etcdtui.ops.shared.backups.ownership import read_store_revision
 from etcdtui.ops.shared.backups.retention import Kept, decide, reasons
 from etcdtui.ops.shared.backups.series import link_to
-from etcdtui.ops.shared.backups.snapshots import Origin, Saved, Witness, parse_origin
+from etcdtui.ops.shared.backups.snapshots import Origin, Saved, V2Record, Witness, parse_origin
 from etcdtui.providers import machine
 
 HOST = Location((("peer", "db#1 /var/lib/etcd"),), (("host", "10.0.0.1:22"),))
@@ -142,28 +142,49 @@ def at_port(port: int, origin: Origin) -> Origin:
     return replace(origin, location=night(port).location)
 
 
-def test_lasting_doubt_at_one_address_costs_one_snapshot():
-    folder = Folder(*(at_port(1, night(n)) for n in range(5)))
-    for n in range(5, 15):
-        kept = folder.save(at_port(1, night(n, saver=f"job-{n}")), keep=2)
-        assert kept == {n - 2: Kept.DOUBT, n - 1: None, n: None}
-
-
 @pytest.mark.parametrize("name", ["prod", "127.0.0.1:310{}"])
-def test_doubt_at_changing_addresses_costs_at_most_ten_snapshots(name):
-    folder = Folder(*(night(n, name=name.format(n)) for n in range(15)))
+@pytest.mark.parametrize("has_one_port", [True, False])
+def test_each_doubtful_snapshot_stays(name, has_one_port):
+    def saved(n, **changes):
+        origin = night(n, name=name.format(n), **changes)
+        return at_port(1, origin) if has_one_port else origin
+
+    folder = Folder(*map(saved, range(15)))
     for n in range(15, 25):
-        kept = folder.save(night(n, name=name.format(n), saver=f"job-{n}"), keep=2)
-        assert kept == {**dict.fromkeys(range(n - 11, n - 1), Kept.DOUBT), n - 1: None, n: None}
+        kept = folder.save(saved(n, saver=f"job-{n}"), keep=2)
+        assert kept == {**dict.fromkeys(range(n - 1), Kept.DOUBT), n - 1: None, n: None}
 
 
 @pytest.mark.parametrize("has_location", [True, False])
-def test_last_snapshot_from_another_address_stays(has_location):
+@pytest.mark.parametrize("port", [0, 32000])
+def test_twin_behind_a_port_forward_does_not_delete_the_only_snapshot(has_location, port):
     production = night(0, name="127.0.0.1:31000")
     folder = Folder(production if has_location else replace(production, location=Location()))
     for n in range(1, 15):
-        kept = folder.save(at_port(32000, night(n, name="127.0.0.1:32000")))
-    assert kept == {0: Kept.DOUBT, 13: Kept.DOUBT, 14: None}
+        # Staging restarts once.
+        staging = replace(night(1 if n < 5 else 5, name="127.0.0.1:32000"), time=n, revision=100 + n)
+        kept = folder.save(at_port(port, staging))
+    assert kept == {0: Kept.DOUBT, 4: Kept.DOUBT, 14: None}
+
+
+def test_doubt_ends_when_the_same_process_is_saved_again():
+    folder = Folder()
+    for n, member in enumerate(("a1", "b2", "a1", "b2", "a1")):
+        kept = folder.save(record(100.5, 200 + n, member=member, is_direct=False))
+    assert kept == {3: Kept.DOUBT, 4: None}
+
+
+@pytest.mark.parametrize(
+    ("flaw", "reason"),
+    [({"suspicion": "corrupt"}, Kept.TRUSTED), ({"v2": V2Record(is_complete=False)}, Kept.V2_KEYS)],
+)
+def test_flawed_snapshots_do_not_replace_the_last_good_one(flaw, reason):
+    good = replace(NEW, v2=V2Record(1, 100))
+    folder = Folder()
+    for origin in (good, good, replace(good, **flaw), replace(good, **flaw)):
+        kept = folder.save(origin)
+    assert kept == {1: reason, 3: None}
+    assert folder.save(good) == {4: None}
 
 
 @pytest.mark.parametrize(
@@ -270,11 +291,13 @@ def test_random_months_lose_no_data_and_stay_bounded(twins):
         folder = Folder()
         clusters = [{"data": at, "revision": 9, "started": 1 + at / 7} for at in range(twins)]
         saves: dict[int, list[int]] = {}
+        restarts = 0
         for n in range(40):
             at = rng.randrange(twins)
             cluster = clusters[at]
             event = rng.choices(["nothing", "restart", "wipe"], [12, 6, 1])[0]
             if event != "nothing":
+                restarts += 1
                 cluster["started"] = night(n).witness.started + 0.5
             if event == "wipe":
                 cluster.update(data=10 + n, revision=9)
@@ -288,11 +311,12 @@ def test_random_months_lose_no_data_and_stay_bounded(twins):
             saves.setdefault(cluster["data"], []).append(n)
             assert all(set(numbers[-2:]) <= kept.keys() for numbers in saves.values()), seed
             assert list(kept.values()).count(None) <= 2, seed
-            if has_own_address:
-                assert len(kept) <= 4 * len(saves), seed
-            elif twins == 1:
-                assert list(kept.values()).count(Kept.DOUBT) <= 10, seed
-                assert len(kept) <= 13 * len(saves), seed
+            if twins == 1:
+                # Only a restart causes a doubt.
+                assert list(kept.values()).count(Kept.DOUBT) <= restarts, seed
+                assert len(kept) <= 3 * len(saves) + restarts, seed
+            elif has_own_address:
+                assert len(kept) <= 4 * len(saves) + restarts, seed
 
 
 @pytest.mark.parametrize("witness", [None, [], {"started": "x"}, {"started": 1e308}, {"member": []}])

@@ -111,7 +111,9 @@ def record(path: Path, **fields: object) -> Origin:
     def describe(status):
         return replace(status.origin("lab", "c1", "n1", "3.6.17"), **{"time": NOW, **fields})
 
-    return SnapshotStore.at(path.parent).save(path.name, [path.read_bytes()], 0, describe, print)[1]
+    content = path.read_bytes()
+    path.unlink()
+    return SnapshotStore.at(path.parent).save(path.name, [content], 0, describe, print).origin
 
 
 def prune(written: Path, keep: int, days: float, now: float) -> tuple[str, ...]:
