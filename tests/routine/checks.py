@@ -4,16 +4,22 @@ import contextlib
 import sqlite3
 import subprocess
 
+from etcdtui.ops.shared.backups.retention import Kept
 from etcdtui.runtime.monitoring.history import UNCHANGED_RECORD_INTERVAL
 from tests.routine.month import KEEP, Month
 from tests.support.etcd import make_cluster
 from tests.support.tools import etcd
 from tests.support.waiting import wait_until
 
+MAX_DOUBTS = 4
+"""A month has a save by a colleague, with a doubt before and after it, and two new tunnels."""
+
 
 def backups_are_bounded(month: Month) -> None:
-    """Doubt may cost one extra snapshot, and the snapshots from before a restore stay."""
-    limit = (KEEP + 1) * (month.restores + 1)
+    """Each doubt costs one extra snapshot, and the snapshots from before a restore stay."""
+    doubts = sum(row["kept"] == Kept.DOUBT for row in month.snapshots())
+    assert doubts <= MAX_DOUBTS, f"{doubts} snapshots are in doubt"
+    limit = (KEEP + 1) * (month.restores + 1) + doubts + MAX_DOUBTS * month.restores
 
     def names() -> list[str]:
         return sorted(file.name for file in month.backups.iterdir() if file.suffix != ".saving")

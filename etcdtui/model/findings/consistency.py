@@ -11,7 +11,7 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import name_list, plural, sanitize
-from etcdtui.model.waivers import WAIVE_OUTAGE
+from etcdtui.model.waivers import WAIVE_OUTAGE, Risk
 from etcdtui.suggestions import Command, is_plain_word
 
 APPLY_LAG_CRITICAL = 5000
@@ -178,8 +178,8 @@ def _diverged(
     if row is not None:
         return critical(code, message, replace_diverged(row), about=about, manual=replace_manually(row))
     name = newest if is_plain_word(newest) else "NAME"
-    save = Command("snapshot save", flags=(f"--member={name}", f"--file={name}.db"))
-    restore = Command("restore", (f"{name}.db",), (WAIVE_OUTAGE,))
+    save = Command("snapshot save", flags=(f"--member={name}", f"--file={name}.db", "--accept-data-loss"))
+    restore = Command("restore", (f"{name}.db",), (WAIVE_OUTAGE, f"--waive={Risk.UNVERIFIED_SNAPSHOT}"))
     choice = f"To keep the data of {name}, which has the most writes," if name == newest else "Then"
     return critical(
         code,

@@ -33,8 +33,10 @@ def test_member_is_replaced_only_if_all_others_agree(revisions, remedy):
 
 def test_without_a_majority_the_newest_member_is_offered_for_a_restore():
     manual = manual_of(diverged(5, 7, 9), ["prod"])
-    assert "`etcdtui snapshot save prod --member=n3 --file=n3.db`" in manual
-    assert manual.endswith("`etcdtui restore n3.db prod --waive=quorum-after-loss`")
+    assert "`etcdtui snapshot save prod --member=n3 --file=n3.db --accept-data-loss`" in manual
+    assert manual.endswith(
+        "`etcdtui restore n3.db prod --waive=quorum-after-loss --waive=snapshot-is-intact`"
+    )
 
 
 @pytest.mark.parametrize(

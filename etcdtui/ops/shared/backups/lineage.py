@@ -15,6 +15,8 @@ from etcdtui.ops.shared.backups.snapshots import Origin, SnapshotStatus
 from etcdtui.ops.shared.backups.store import SnapshotStore
 from etcdtui.providers.offline.data_dir import StoredData
 
+_USE_OWN = "restore one that was saved with this profile"
+
 
 class Lineage(Enum):
     """The relation between a snapshot's cluster and the target cluster."""
@@ -114,10 +116,10 @@ def foreign_checks(
     elif origin is not None and _by_location(origin, state) is not Relation.SAME:
         # Under the same name, a cluster without writes is what replaces a lost one.
         if has_writes or origin.cluster not in state.names:
-            reason = _doubt(origin, state)
+            reason = f"{_doubt(origin, state)}; {_USE_OWN}"
     elif origin is None and related is Lineage.UNKNOWN and has_writes:
-        reason = "it cannot be determined whether the snapshot is of this cluster"
-    return (Check.of(SnapshotOfCluster(f"{reason}; restore a snapshot of this cluster")),) if reason else ()
+        reason = f"it cannot be determined whose snapshot this is; {_USE_OWN}"
+    return (Check.of(SnapshotOfCluster(reason)),) if reason else ()
 
 
 def _foreign(status: SnapshotStatus, origin: Origin | None) -> str:
