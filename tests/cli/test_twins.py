@@ -134,7 +134,7 @@ def test_retention_behind_a_reused_port_forward(cli, twins):
 
 
 @pytest.mark.long
-def test_retention_is_bounded_until_the_data_is_replaced(cli, twins):
+def test_retention_keeps_what_no_proof_continues(cli, twins):
     """Each save follows a restart and a compaction, and the new data outgrows the old."""
     cluster = twins["quiet"]
     (proc,) = cluster.procs
@@ -157,6 +157,7 @@ def test_retention_is_bounded_until_the_data_is_replaced(cli, twins):
 
     listed = json.loads(cli("snapshot", "list", str(cli.root / "backups"), "-o", "json").stdout)
     assert {item["file"]: item["kept"] for item in listed} == {
+        old[0]: "other data at the same revision",
         old[1]: "other data at the same revision",
         old[2]: "other data at the same revision",
         new[0]: "the newest whose owner is in doubt",
