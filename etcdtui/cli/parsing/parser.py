@@ -316,7 +316,8 @@ def _snapshots(commands: Subparsers) -> None:
     place.add_argument(
         "--file",
         metavar="FILE",
-        help="save as FILE. An existing file is replaced once the new one is complete",
+        help="save as FILE. An existing file is replaced, but kept under another name if the new one may "
+        "lack its data",
     )
     place.add_argument(
         "--to",
@@ -326,7 +327,9 @@ def _snapshots(commands: Subparsers) -> None:
     save.add_argument("--member", metavar="NAME", default="", help="save the data of this member")
     save.add_argument("--recipient", metavar="KEY", help="encrypt for this age or SSH public key")
     save.add_argument(
-        "--accept-data-loss", action="store_true", help="save even if the cluster has lost its data"
+        "--accept-data-loss",
+        action="store_true",
+        help="save even if the cluster has lost its data, or the data may be wrong",
     )
     save.add_argument(
         "--allow-stale",

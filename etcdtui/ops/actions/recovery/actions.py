@@ -55,7 +55,12 @@ from etcdtui.ops.shared.recovery.alarms import CLEAR_ALARMS, alarm_notes
 from etcdtui.ops.shared.recovery.restore_source import RestoreSource, restore_source
 from etcdtui.ops.shared.recovery.scale_back import scale_back_task
 from etcdtui.ops.shared.recovery.steps import RESTART_WATCHERS
-from etcdtui.ops.shared.recovery.v2_keys import V2Transfer, directory_option, plan_transfer
+from etcdtui.ops.shared.recovery.v2_keys import (
+    V2Transfer,
+    directory_option,
+    plan_restore_transfer,
+    plan_transfer,
+)
 from etcdtui.ops.shared.statefulset.lost_pods import LostOption
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import data_of, has_pods, is_managed, offline_tools
@@ -159,7 +164,7 @@ def plan_restore(request: Request) -> Plan:
 
     bump = RestoreOptions.of(request).revision_bump
     dry_run = planner_for(provider).dry_run()
-    v2 = plan_transfer(request, names)
+    v2 = plan_restore_transfer(request, names, source)
     token = f"restored-{request.plan_id}"
     rebuild = recovery_steps.rebuild(request, pairs, source.path, token, bump, v2)
     steps = (
@@ -177,7 +182,7 @@ def plan_restore(request: Request) -> Plan:
         *recovery_steps.absent_notes(request),
         *source.notes,
         *(warning(f"{record.sentence()}: this restore replaces it") for record in request.state.unfinished),
-        *alarm_notes(admin.alarms),
+        *alarm_notes(admin.alarms, source.origin),
         *restore_notes(rebuild.new_cluster_id, pairs),
         recovery_steps.bump_note(recovery_steps.tools_can_bump(provider, names))
         if bump

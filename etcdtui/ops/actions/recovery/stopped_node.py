@@ -55,7 +55,7 @@ def _save_database(args: SaveStoppedNode, context: Context) -> Done:
         return f"{path}: {status.sentence()}; from the data directory of {sanitize(args.node)}"
 
     def save(size: int, chunks: Iterator[bytes]) -> str:
-        status, _ = SnapshotStore.at(path.parent).save(
+        stored = SnapshotStore.at(path.parent).save(
             path.name,
             snapshots.with_checksum(chunks),
             size,
@@ -64,7 +64,7 @@ def _save_database(args: SaveStoppedNode, context: Context) -> Done:
             ),
             progress_reporter(size),
         )
-        return saved(status)
+        return saved(stored.status)
 
     if path.exists():
         # An interrupted run of this step has written it.
