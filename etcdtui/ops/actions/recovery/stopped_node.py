@@ -11,7 +11,7 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, Done, executor
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.shared.backups import snapshots
-from etcdtui.ops.shared.backups.executors import progress_reporter
+from etcdtui.ops.shared.backups.progress import progress_reporter
 from etcdtui.ops.shared.backups.store import SnapshotStore
 from etcdtui.ops.shared.recovery.member_files import work_directory
 from etcdtui.providers.base import Provider

@@ -13,7 +13,7 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.shared.backups import lineage, snapshots
-from etcdtui.ops.shared.backups.executors import progress_reporter
+from etcdtui.ops.shared.backups.progress import progress_reporter
 from etcdtui.ops.shared.backups.save_snapshot import file_for
 from etcdtui.ops.shared.backups.snapshots import NO_CHECKSUM, Origin, SnapshotError, SnapshotStatus
 from etcdtui.providers.capabilities import has_hosts

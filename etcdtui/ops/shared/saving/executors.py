@@ -7,7 +7,7 @@ from etcdtui.model.notes import StepResult, Topic, warning
 from etcdtui.ops.arguments.backups import SaveSnapshot, SaveToStore
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.shared.backups import save_snapshot, snapshots
-from etcdtui.ops.shared.backups.executors import progress_reporter
+from etcdtui.ops.shared.backups.progress import progress_reporter
 from etcdtui.ops.shared.backups.save_snapshot import Destination, SaveResult
 from etcdtui.ops.shared.backups.store import SnapshotStore
 from etcdtui.ops.shared.saving.backup import back_up
