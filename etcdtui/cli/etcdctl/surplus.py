@@ -32,8 +32,11 @@ _TOLERANT = (
     "endpoint hashkv", "role grant-permission", "role revoke-permission",
 )  # fmt: skip
 """The commands that ignore surplus arguments. The others refuse them with etcdctl's error."""
-_TYPO_SIMILARITY = 0.75
+_RANGE_END_SIMILARITY = 0.75
 """Two swapped letters in a word of four still count as a typo."""
+_SURPLUS_SIMILARITY = 0.6
+"""A word that the command would ignore also counts as a profile if it is as short as stg for staging."""
+_MIN_ABBREVIATION = 3
 
 
 def take_profile(args: argparse.Namespace, line: Sequence[str]) -> None:
@@ -51,9 +54,16 @@ def take_profile(args: argparse.Namespace, line: Sequence[str]) -> None:
 
     # The command reads the file again, and prints its warnings.
     file, is_named = find_file(args.config)
-    names = profile_names(load(file, required=is_named))
+    config = load(file, required=is_named)
+    names = profile_names(config)
+    # A script for etcdctl does not know the built-in demo, so a word that only resembles it is no typo.
+    meant = names if can_ask() else {*config.profiles, *config.errors}
     if len(words) <= most:
-        _check_range_end(args, line, words[-1], names)
+        key, word = words[-2:]
+        if word in names:
+            _refuse_range_end(args, line, word, word)
+        elif not _continues(key, word) and (name := _similar(word, meant, _RANGE_END_SIMILARITY)):
+            _refuse_range_end(args, line, word, name)
         return
 
     if words[-1] in names:
@@ -63,7 +73,7 @@ def take_profile(args: argparse.Namespace, line: Sequence[str]) -> None:
         args.profile = name
         args.words = [*words, *tail]
     if len(words) > most and (ignores_more or can_ask()):
-        _report_surplus(args, line, words[-1], names)
+        _report_surplus(args, line, words[most:], meant)
 
 
 class _Arity(NamedTuple):
@@ -95,14 +105,14 @@ def _arity(args: argparse.Namespace, words: Sequence[str]) -> _Arity:
     return _Arity(count, count + 1, name in _TOLERANT)
 
 
-def _check_range_end(
-    args: argparse.Namespace, line: Sequence[str], word: str, names: Collection[str]
-) -> None:
-    """Refuse a range end that may be meant as a profile. In a terminal, a misspelled one counts too."""
+def _continues(key: str, word: str) -> bool:
+    """Return whether a range end is made from its key, as in ``prod/ prod0`` or ``prod/a prod/z``."""
+    return "/" in word or (key.startswith(word[:-1]) and not word[-1:].isalpha())
+
+
+def _refuse_range_end(args: argparse.Namespace, line: Sequence[str], word: str, name: str) -> None:
+    """Refuse a range end that may be meant as a profile, unless a flag says what is meant."""
     if has_selector(args) or getattr(args, "range", False):
-        return
-    name = _similar(word, names)
-    if name is None or (name != word and not can_ask()):
         return
 
     end = line.index("--") if "--" in line else len(line)
@@ -118,22 +128,35 @@ def _check_range_end(
     )
 
 
-def _report_surplus(args: argparse.Namespace, line: Sequence[str], word: str, names: Collection[str]) -> None:
-    """Scripts that rely on etcdctl's tolerance keep working, so they only get a warning."""
+def _report_surplus(
+    args: argparse.Namespace, line: Sequence[str], surplus: Sequence[str], names: Collection[str]
+) -> None:
+    """Refuse surplus words. A script may rely on etcdctl's tolerance, unless it seems to name a profile."""
+    word = surplus[-1]
     problem = f"unexpected argument {word!r}"
+    similar = (_similar(typed, names, _SURPLUS_SIMILARITY) for typed in reversed(surplus))
+    names_profile = False
     if args.command == "member" and "://" in word:
         problem += f", did you mean --peer-urls={word}"
-    elif name := _similar(word, {*names} - {word}):
+    elif name := next(filter(None, similar), None):
         problem += f"; did you mean the profile {name}?"
+        names_profile = not has_selector(args)
     elif not has_selector(args) and (error := correction(line)):
         problem += f": {error}"
+        names_profile = True
     else:
         problem += f" (etcdtui {args.command} --help)"
 
-    if can_ask():
+    if names_profile or can_ask():
         raise LineError(problem)
     print_error(f"warning: {problem}")
 
 
-def _similar(word: str, names: Collection[str]) -> str | None:
-    return next(iter(get_close_matches(word, sorted(names), 1, _TYPO_SIMILARITY)), None)
+def _similar(word: str, names: Collection[str], similarity: float) -> str | None:
+    """Return the profile of which a word is a misspelling or an abbreviation."""
+    word = word.casefold()
+    folded = {name.casefold(): name for name in sorted(names)}
+    matches = get_close_matches(word, folded, 1, similarity)
+    if len(word) >= _MIN_ABBREVIATION:
+        matches += (name for name in folded if name.startswith(word))
+    return folded[matches[0]] if matches else None
