@@ -19,6 +19,7 @@ from etcdtui.cli.target import (
     settings_for,
     terminal_prompter,
 )
+from etcdtui.cli.variable_target import require_one_cluster
 from etcdtui.config.profiles import Config, Profile, UiSettings
 from etcdtui.config.record_names import take_announcement
 from etcdtui.debug_log import log_error, suppress
@@ -82,6 +83,8 @@ def opened(
             session = stack.enter_context(
                 run(open_provider(other, ask=ask, prompter=terminal_prompter()), other)
             )
+        if not session.read_only and args.command != "plans":
+            require_one_cluster(args, config, profile, session)
         yield session
 
 

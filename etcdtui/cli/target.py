@@ -223,7 +223,7 @@ def _selected(args: argparse.Namespace, config: Config, environ: Mapping[str, st
     is_user_only = not any(getattr(args, name) for name in _PLAIN if name != "user")
     if config.default and is_user_only and not (args.endpoints or etcdctl_environment(environ).endpoints):
         return _as_user(by_name(config.default, config), args.user, environ)
-    return _plain(args, config, environ)
+    return plain_profile(args, config, environ)
 
 
 def _as_user(profile: Profile, given: str, environ: Mapping[str, str]) -> Profile:
@@ -389,7 +389,7 @@ def _where(config: Config) -> str:
     return f"configuration file: {file}" if config.file else f"configuration file not found: {file}"
 
 
-def _plain(args: argparse.Namespace, config: Config, environ: Mapping[str, str]) -> Profile:
+def plain_profile(args: argparse.Namespace, config: Config, environ: Mapping[str, str]) -> EndpointsProfile:
     """Return a profile for endpoints from the arguments and etcdctl's variables."""
     env = etcdctl_environment(environ)
     endpoints = args.endpoints or env.endpoints
