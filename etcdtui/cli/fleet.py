@@ -20,7 +20,7 @@ from etcdtui.cli.output.results import print_json
 from etcdtui.cli.output.table import Heading, print_table
 from etcdtui.cli.output.verdict import exit_code, problems
 from etcdtui.cli.session import running
-from etcdtui.cli.target import read_config, settings_for, target_arguments
+from etcdtui.cli.target import choose_several, read_config, settings_for, target_arguments
 from etcdtui.config.profiles import Config, Profile
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
@@ -28,7 +28,7 @@ from etcdtui.imports import resolve_lazy_imports
 from etcdtui.model.text import plural, sanitize
 from etcdtui.model.views.fleet import COLUMNS, ClusterSummary, FleetCondition, sheet, summarize
 from etcdtui.paths import save_crash
-from etcdtui.providers.factory import import_provider, open_provider
+from etcdtui.providers.factory import environ_among, import_provider, open_provider
 from etcdtui.runtime import lost_terminal
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import WORDING
@@ -161,7 +161,7 @@ def opened_among_several(
 ) -> AbstractContextManager[Session]:
     """Like `opened`, but without any prompt."""
     settings = settings_for(args, config, profile)
-    provider = open_provider(profile)
+    provider = open_provider(profile, environ=environ_among(choose_several(args, config) or ()))
     return running(provider, profile, settings, read_only=read_only, patient=patient, judging=judging)
 
 

@@ -3,7 +3,7 @@
 import codecs
 import os
 import subprocess
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -92,6 +92,23 @@ def connect_and_import(provider: Provider, profile: Profile) -> None:
         codecs.lookup("idna")
         provider.observer.start_connecting()
     import_provider(profile)
+
+
+def environ_among(profiles: Iterable[Profile]) -> Mapping[str, str]:
+    """Return the `environ` for clusters that are opened together.
+
+    ``ETCDCTL_PASSWORD`` belongs to one cluster. If several would take it, none gets it.
+    """
+    return os.environ if sum(map(_lacks_password, profiles)) <= 1 else {}
+
+
+def _lacks_password(profile: Profile) -> bool:
+    client = _client_of(profile)
+    if client is None or not client.user:
+        return False
+    if profile.kind == "kube" and cast("KubeProfile", profile).password_secret:
+        return False
+    return client.password is None and not (client.password_file or client.password_command)
 
 
 def open_provider(
@@ -218,14 +235,18 @@ def _endpoints(profile: EndpointsProfile, environ: Mapping[str, str], ask: AskPa
     )
 
 
+def _client_of(profile: Profile) -> ClientProfile | None:
+    """Return a profile's settings for the etcd client; None for a local cluster."""
+    if profile.kind == "ssh":
+        return _etcd_client(cast("SshProfile", profile))
+    if profile.kind == "kube":
+        return _with_user(cast("KubeProfile", profile))
+    return profile if isinstance(profile, ClientProfile) else None
+
+
 def _sources(profile: Profile) -> CredentialSources:
     """Return the sources from which a profile's certificates and password can be reloaded."""
-    client = profile
-    if profile.kind == "ssh":
-        client = _etcd_client(cast("SshProfile", profile))
-    elif profile.kind == "kube":
-        client = _with_user(cast("KubeProfile", profile))
-    if not isinstance(client, ClientProfile):
+    if (client := _client_of(profile)) is None:
         return CredentialSources()
     tls = client.tls
     files = [*((tls.ca, tls.cert, tls.key) if tls else ()), client.password_file]
@@ -347,7 +368,8 @@ def _credentials(
         password = ask(f"Password of etcd user {user}: ")
     if password is None:
         raise UsageError(
-            f"profile {profile.name}: no password is set for user {user!r}", "set ETCDCTL_PASSWORD"
+            f"profile {profile.name}: no password is set for user {user!r}",
+            "set ETCDCTL_PASSWORD for a single cluster, or give the profile a password file",
         )
     return Credentials(profile.user, password)
 

@@ -2,7 +2,7 @@
 
 import shlex
 import threading
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
 from typing import cast
 
@@ -21,7 +21,12 @@ from etcdtui.providers.base import (
     Prompter,
     Provider,
 )
-from etcdtui.providers.factory import ALL_HOSTS_CONNECT_TIMEOUT, open_for_console, open_provider
+from etcdtui.providers.factory import (
+    ALL_HOSTS_CONNECT_TIMEOUT,
+    environ_among,
+    open_for_console,
+    open_provider,
+)
 from etcdtui.providers.kube.statefulset.selection import Candidate
 from etcdtui.providers.parts.reading import Observer
 from etcdtui.runtime import adoption
@@ -248,7 +253,9 @@ class Fleet:
                 raise UsageError(f"{cluster.profile.name}: no password was given")
             return answer
 
-        opened = open_for_console(cluster.profile, ask=ask, prompter=cluster.prompter)
+        opened = open_for_console(
+            cluster.profile, environ=self._environ(), ask=ask, prompter=cluster.prompter
+        )
         if opened.prepare is not None:
             self._finish(opened.finish)
             try:
@@ -257,6 +264,14 @@ class Fleet:
                 # The provider keeps retrying, and the console shows the problem.
                 cluster.problem = str(error)
         return opened.provider
+
+    def _environ(self) -> Mapping[str, str]:
+        """If the console began with one cluster, the password in the environment belongs to that one."""
+        with self._lock:
+            clusters = list(self._clusters.values())
+        if any(cluster.adopted for cluster in clusters):
+            return {}
+        return environ_among(cluster.profile for cluster in clusters)
 
     def _start(self, cluster: _Cluster) -> None:
         self.tasks.schedule("open", lambda: self._open_quietly(cluster))
@@ -267,7 +282,7 @@ class Fleet:
             if cluster.session is not None:
                 return
             try:
-                provider = open_provider(cluster.profile, prompter=cluster.prompter)
+                provider = open_provider(cluster.profile, environ=self._environ(), prompter=cluster.prompter)
                 if isinstance(cluster.profile, LocalProfile) and not _runs(provider):
                     provider.close()
                     self._report(cluster, ClusterSummary(cluster.profile.name, FleetCondition.STOPPED))

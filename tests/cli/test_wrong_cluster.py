@@ -121,22 +121,71 @@ def test_keys_values_and_ranges_may_have_the_name_of_a_profile(script, prod):
     assert prod.value("/env") == "staging"
     assert script("get staging").stdout == "staging\n1\n"
 
-    for line in ("get /o staging --profile prod", "ctl get /o staging", "get /o stagin"):
+    for line in ("get /o staging --profile prod", "ctl get /o staging", "get /o stable"):
         done = script(line)
         assert (done.stdout, done.stderr) == (prod.etcdctl("get", "/o", "staging"), "")
     assert script("ctl put /flag on staging").stderr == ""
     assert prod.value("/flag") == "on"
 
 
-def test_other_surplus_is_refused_in_a_terminal_and_a_warning_in_a_script(shell, script, prod):
+def test_other_surplus_is_refused_in_a_terminal(shell, prod):
     assert "did you mean the profile staging?" in shell.run("etcdtui put /flag on stagign", BAD_ARGUMENTS)
     assert "put /flag on --profile staging" in shell.run("etcdtui put staging /flag on", BAD_ARGUMENTS)
     assert "del /flag --profile staging" in shell.run("etcdtui del /flag stagign", BAD_ARGUMENTS)
     assert prod.value("/flag") == "prod" and not prod.value("staging")
 
-    done = script("put /flag on stagign")
-    assert done.returncode == 0 and "warning: unexpected argument 'stagign'" in done.stderr
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "put /flag on stagign", "put /flag on stg", "put staging /flag on", "del /flag stagign",
+        "del /flag STAGING", "del /flag stag", "get /flag stagign", "member list stagign",
+    ],
+)  # fmt: skip
+def test_misspelled_profile_is_refused_in_a_script(script, prod, line):
+    revision = prod.revision()
+    refused = script(line)
+    assert refused.returncode == BAD_ARGUMENTS and "staging" in refused.stderr
+    assert prod.revision() == revision
+
+
+def test_script_that_names_no_profile_behaves_like_etcdctl(script, prod):
+    done = script("put /flag on extra")
+    assert done.returncode == 0 and "warning: unexpected argument 'extra'" in done.stderr
     assert prod.value("/flag") == "on"
+
+    script("put prod/a 1")
+    for line in ("get prod/ prod0", "get prod/a prod/z"):
+        assert script(line).stdout == "prod/a\n1\n"
+    assert script("get /o memo").stdout == "/orders/1\nprod\n"
+
+
+def test_change_is_refused_if_the_variable_selects_another_cluster(script, prod, staging):
+    (url,) = staging.urls()
+    for line in ("purge /orders/ --yes", "compact --keep 0 --yes", "undelete /orders/ --yes"):
+        refused = script(line, ETCDCTL_ENDPOINTS=url)
+        assert refused.returncode == 3 and "is another cluster than the default profile" in refused.stderr
+    assert prod.keys("/orders/") and staging.keys("/orders/")
+
+    assert script("del /flag", ETCDCTL_ENDPOINTS=url).stdout == "1\n"
+    assert script("purge /orders/ prod --yes", ETCDCTL_ENDPOINTS=url).returncode == 0
+    assert (prod.keys("/"), staging.keys("/")) == (["/flag"], ["/orders/1"])
+
+
+@pytest.mark.parametrize("host", ["127.0.0.1", "localhost"])
+def test_variable_may_select_the_default_cluster(script, prod, host):
+    url = prod.urls()[0].replace("127.0.0.1", host)
+    assert script("purge /orders/ --yes", ETCDCTL_ENDPOINTS=url).returncode == 0
+    assert not prod.keys("/orders/")
+
+
+def test_password_variable_is_used_for_one_cluster_only(shell, script, clusters):
+    profiles = {
+        name: {"kind": "endpoints", "endpoints": own.urls(), "user": "root"} for name, own in clusters.items()
+    }
+    shell.configure("prod", **profiles)
+    assert script("health --all", ETCDCTL_PASSWORD="pw").stdout.count("no password is set") == 2
+    assert "no password" not in script("health 'pro*'", ETCDCTL_PASSWORD="pw").stdout
 
 
 def test_numbers_of_arguments_match_the_usage_lines():
