@@ -142,10 +142,6 @@ class SelectedCluster:
                 raise LineError(f"{url} is not an endpoint of {name}: omit --endpoints, or use {others}")
         return tuple(by_address[_address(url)] for url in self._asked)
 
-    def is_named(self, typed: str | None) -> bool:
-        """Return whether the value of ``--override`` is the cluster's long or short name."""
-        return typed in (self.provider.name, self.profile.short_name)
-
     def _own_endpoints(self) -> tuple[str, ...]:
         profile = self.profile
         return profile.endpoints if isinstance(profile, EndpointsProfile) else self.provider.seeds()

@@ -2,7 +2,6 @@
 
 import argparse
 import json
-import os
 import shlex
 import sys
 import time
@@ -11,14 +10,23 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from etcdtui.cli.etcdctl.cluster import InDoubtError, SelectedCluster, explained, reason
-from etcdtui.cli.etcdctl.lines import LineError
+from etcdtui.cli.etcdctl.consent import require_consent
 from etcdtui.cli.output.printing import confirm
 from etcdtui.debug_log import suppress
-from etcdtui.errors import EtcdError, EtcdtuiError, LoginRefused, ProviderError, Unreachable
+from etcdtui.errors import (
+    EtcdError,
+    EtcdtuiError,
+    LoginRefused,
+    ProviderError,
+    StoreError,
+    Unreachable,
+    UsageError,
+)
 from etcdtui.etcd.errors import is_compacted, is_response_too_large
 from etcdtui.etcd.values import KeyPage, KeyValue, prefix_end
-from etcdtui.exit_codes import REFUSED
+from etcdtui.exit_codes import DONE, WARNINGS
 from etcdtui.model.text import plural, sanitize
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.shared.keys import deleted_keys
 from etcdtui.runtime.keys.cursor import Cursor
 from etcdtui.suggestions import Command, Invocation
@@ -59,15 +67,12 @@ def holds_kubernetes(cluster: SelectedCluster, root: bytes = KUBERNETES) -> bool
     return bool(cluster.ask("Range", **where).kvs)
 
 
-def _refuse_everything(cluster: SelectedCluster, override: str | None, ranges: Sequence[KeyRange]) -> None:
+def _deletes_everything(cluster: SelectedCluster, ranges: Sequence[KeyRange]) -> Iterator[Refusal]:
     """Refuse to delete all keys or all of Kubernetes. The usual cause is an empty variable in a script."""
-    name = cluster.profile.short_name
-    if cluster.is_named(override):
-        return
     if any(span.contains(KUBERNETES) for span in ranges) and holds_kubernetes(cluster):
-        raise LineError(f"this deletes all Kubernetes objects; override with --override={name}", REFUSED)
-    if any(span.contains(b"\0") and span.end == b"\0" for span in ranges):
-        raise LineError(f"this deletes every key; override with --override={name}", REFUSED)
+        yield Refusal("this deletes all Kubernetes objects", Lift.WAIVER)
+    elif any(span.contains(b"\0") and span.end == b"\0" for span in ranges):
+        yield Refusal("this deletes every key", Lift.WAIVER)
 
 
 def preview(cluster: SelectedCluster, args: argparse.Namespace, requests: Sequence[Mapping[str, Any]]) -> int:
@@ -81,7 +86,7 @@ def preview(cluster: SelectedCluster, args: argparse.Namespace, requests: Sequen
         print(json.dumps({"would_delete": sum(groups.values()), "groups": groups}))
     else:
         print(_summary("Would delete", groups))
-    _refuse_everything(cluster, args.override, ranges_of(requests))
+    require_consent(cluster, args, _deletes_everything(cluster, ranges_of(requests)))
     return 0
 
 
@@ -92,10 +97,8 @@ def delete_ranges(
     send: Callable[[], Any],
     executed: Callable[[Any], Sequence[KeyRange]],
     command: str,
-) -> Any:
-    """Send a request that may delete ranges, with all safeguards, and return etcd's response.
-
-    Without a terminal nothing is asked, and keys that cannot be saved are still deleted, with a warning.
+) -> tuple[Any, int]:
+    """Send a request that may delete ranges, with all safeguards. Return etcd's response and the exit code.
 
     Args:
         ranges: every range that the request may delete.
@@ -103,19 +106,23 @@ def delete_ranges(
         command: the request without its values, for the saved file.
     """
     if not ranges:
-        return send()
+        return send(), DONE
     cluster.check_writable()
-    _refuse_everything(cluster, args.override, ranges)
+    require_consent(cluster, args, _deletes_everything(cluster, ranges))
     asks = not args.yes and sys.stdin.isatty() and sys.stderr.isatty()
     if asks:
         _confirm_size(cluster, ranges)
     if args.no_save:
-        return send()
+        return send(), DONE
     copy = _SavedCopy(cluster, command)
     with explained():
         copy.save(ranges)
-    if copy.problem and asks:
+    is_unsaved = bool(copy.problem) and not _is_empty(cluster, ranges)
+    if is_unsaved and asks:
         _ask(f"The keys cannot be saved first: {copy.problem}", "Delete them without a copy")
+    elif is_unsaved:
+        problem = f"nothing was deleted, because the keys cannot be saved first: {copy.problem}"
+        require_consent(cluster, args, [Refusal(f"{problem}; to delete them without a copy, add --no-save")])
     try:
         response = send()
     except BaseException as error:
@@ -126,12 +133,19 @@ def delete_ranges(
         raise
     if not (deleted := executed(response)):
         copy.discard()
-        return response
+        return response, DONE
     try:
         copy.catch_up(deleted, response.header.revision - 1)
     finally:
         copy.report(args)
-    return response
+    return response, WARNINGS if copy.problem and not is_unsaved else DONE
+
+
+def _is_empty(cluster: SelectedCluster, ranges: Sequence[KeyRange]) -> bool:
+    """Return whether the ranges are known to have no key."""
+    with suppress(EtcdError, ProviderError):
+        return next(_RangeReader(cluster, keys_only=True).keys(ranges), None) is None
+    return False
 
 
 def _confirm_size(cluster: SelectedCluster, ranges: Sequence[KeyRange]) -> None:
@@ -223,6 +237,7 @@ class _SavedCopy:
         self._cluster = cluster
         self._command = command
         self._path = deleted_keys.new_path(cluster.profile.name)
+        self._recipient = cluster.profile.snapshots.recipient
         self._saved: tuple[Sequence[KeyRange], int] | None = None
         """The ranges in the file, and the revision at which they were read."""
         self._count = 0
@@ -233,6 +248,7 @@ class _SavedCopy:
         """Write the file, or set `problem`. Raises only if the cluster cannot be reached at all."""
         reader = _RangeReader(self._cluster, revision)
         try:
+            deleted_keys.check_recipient(self._recipient)
             # The first response fixes the revision. Reading a single key is cheap for any size of range.
             reader.read(ranges[0].start, b"", 1)
             origin = deleted_keys.DeletionOrigin(
@@ -243,6 +259,8 @@ class _SavedCopy:
             if isinstance(error, Unreachable | LoginRefused):
                 raise
             self.problem = sanitize(reason(error))
+        except UsageError as error:
+            self.problem = sanitize(str(error))
         except OSError as error:
             self.problem = f"cannot write to {self._path.parent}: {error.strerror}"
         else:
@@ -265,14 +283,20 @@ class _SavedCopy:
             self._path.unlink()
 
     def report(self, args: argparse.Namespace) -> None:
-        """Print the file and the command that restores it, or a warning. Applies the retention limits."""
+        """Print the file and the command that restores it, or a warning. Encrypts the file."""
         lines = []
         if self._saved is not None and self._count:
-            deleted_keys.prune(self._path)
-            lines.append(f"Saved {plural(self._count, 'key')} to {self._path}")
-            lines.append(f"Restore with: {_undelete_command(args, self._path)}")
             if self.problem:
                 lines.append(f"Warning: writes after revision {self._saved[1]} are not saved: {self.problem}")
+            try:
+                self._path = deleted_keys.encrypt(self._path, self._recipient)
+            except StoreError as error:
+                self.problem = error.message
+                lines.append(f"Warning: {self.problem}")
+            lines[:0] = (
+                f"Saved {plural(self._count, 'key')} to {self._path}",
+                f"Restore with: {_undelete_command(args, self._path)}",
+            )
         else:
             self.discard()
             if self.problem:
@@ -292,8 +316,7 @@ def _undelete_command(args: argparse.Namespace, path: Path) -> str:
         "undelete",
         "",
         *([args.profile] if args.profile else []),
-        "--from",
-        os.fspath(path),
+        *deleted_keys.source_flags(path),
     ]
     for name in _SELECTORS:
         value = getattr(args, name, None)

@@ -57,11 +57,11 @@ def delete(args: argparse.Namespace) -> int:
         if args.dry_run:
             return deletion.preview(cluster, args, [fields])
         send = partial(cluster.change, "DeleteRange", command, **fields)
-        answer = deletion.delete_ranges(
+        answer, code = deletion.delete_ranges(
             cluster, args, ranges, send, lambda response: ranges if response.deleted else [], command
         )
     show(args, answer, lambda: simple_delete(answer, args), lambda: delete_lines(answer, args))
-    return 0
+    return code
 
 
 def compaction(args: argparse.Namespace) -> int:

@@ -6,24 +6,27 @@ import sys
 import time
 import uuid
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
 from etcdtui.cli import session as cli_session
 from etcdtui.cli.etcdctl import cluster, endpoints, keys, refusals
+from etcdtui.cli.etcdctl.consent import consent_of, error_of
 from etcdtui.cli.etcdctl.go_text import go_duration_text, quoted, truth
 from etcdtui.cli.etcdctl.lines import BAD_ARGUMENTS, ERROR, LineError, expect, pick
 from etcdtui.cli.etcdctl.output import Texts, form_of, header, number, plain, show, write
 from etcdtui.cli.target import read_config
 from etcdtui.debug_log import suppress
 from etcdtui.errors import AlreadyDone
-from etcdtui.exit_codes import OF_OUTCOME, REFUSED
+from etcdtui.exit_codes import REFUSED
 from etcdtui.model.cluster import ClusterState, EndpointRow, State
 from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.state import membership
 from etcdtui.model.text import sanitize
 from etcdtui.ops.actions.members.remove import plan_membership_only
 from etcdtui.ops.actions.members.steps import max_learners
+from etcdtui.ops.arguments.maintenance import CanDefragment
 from etcdtui.ops.arguments.members import EtcdAllows
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Outcome, Plan
@@ -44,16 +47,17 @@ def _opened(args: argparse.Namespace) -> Iterator[tuple[Session, ClusterState]]:
 
 def _execute(args: argparse.Namespace, session: Session, plan: Plan) -> None:
     """Run a plan without asking for confirmation, like etcdctl. Raises LineError if it fails."""
-    result = session.execute(plan, override=args.override, accept_data_loss=bool(args.accept_data_loss))
-    # The defragmentation of a single member is overridden without the flag, and prints what etcdctl does.
-    if not (plan.performs("defrag-member") and len(session.state().voters) == 1):
-        for waiver in result.waived:
-            print(waiver.sentence(), file=sys.stderr)
+    expected: frozenset[str] = frozenset()
+    if plan.performs("defrag-member") and len(session.state().voters) == 1:
+        # A single member is unavailable during its defragmentation. etcdctl users expect that.
+        expected = frozenset({CanDefragment.check})
 
+    result = session.execute(plan, consent=replace(consent_of(args), waived=expected))
+    for waiver in result.waived:
+        if waiver.check not in expected:
+            print(waiver.sentence(), file=sys.stderr)
     if result.outcome is not Outcome.DONE:
-        hint = f"; override with --override={plan.short_name}" if result.overridable else ""
-        hint = "; or give the data up with --accept-data-loss" if result.loses_data else hint
-        raise LineError(f"{result.message}{hint}", OF_OUTCOME[result.outcome])
+        raise error_of(result)
 
 
 def _act(
@@ -292,10 +296,6 @@ def _defrag(args: argparse.Namespace, words: list[str]) -> int:
     has_failed = False
     with _opened(args) as (session, state):
         rows = [(state.find(url), url) for url in urls]
-        if len(state.voters) == 1:
-            # A single-member cluster is unavailable during defragmentation. etcdctl users expect that.
-            args.override = state.name
-
         for row, url in sorted(rows, key=lambda pair: pair[0] is not None and pair[0].state is State.LEADER):
             began = time.monotonic()
             error = "not found" if row is None else _defrag_member(args, session, row)

@@ -60,9 +60,11 @@ def txn(args: argparse.Namespace) -> int:
             return deletion.ranges_of(_deletions(branch)) if deleted_count("Txn", response) else []
 
         send = partial(cluster.change, "Txn", command, **parts)
-        answer = deletion.delete_ranges(cluster, args, deletion.ranges_of(deletions), send, executed, command)
+        answer, code = deletion.delete_ranges(
+            cluster, args, deletion.ranges_of(deletions), send, executed, command
+        )
     show(args, answer, lambda: _simple(answer, args), lambda: _lines(answer, args))
-    return 0
+    return code
 
 
 def _deletions(requests: list[tuple[str, dict[str, Any]]]) -> list[dict[str, Any]]:

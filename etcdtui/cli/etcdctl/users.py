@@ -3,11 +3,12 @@
 import argparse
 import getpass
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import Any, cast
 
 from etcdtui.cli.etcdctl import deletion
 from etcdtui.cli.etcdctl.cluster import SelectedCluster, explained, opened
+from etcdtui.cli.etcdctl.consent import require_consent
 from etcdtui.cli.etcdctl.go_text import quoted, truth
 from etcdtui.cli.etcdctl.lines import LineError, expect, pick
 from etcdtui.cli.etcdctl.output import Texts, encoded, header, show, show_done, write
@@ -15,9 +16,9 @@ from etcdtui.errors import EtcdError, NotPermitted, Refused
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.errors import lacks_root_role
 from etcdtui.etcd.values import Permission, prefix_end
-from etcdtui.exit_codes import REFUSED
 from etcdtui.model.kubernetes.keys import ROOTS
 from etcdtui.ops.actions.access.permissions import AccessChange, client_at_risk
+from etcdtui.ops.engine.answers import Lift, Refusal
 
 Verb = Callable[[SelectedCluster, argparse.Namespace, list[str]], None]
 _ACCESS = {"read": 0, "write": 1, "readwrite": 2}
@@ -40,11 +41,7 @@ def auth(args: argparse.Namespace) -> int:
 
 def _enable(cluster: SelectedCluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 0, "auth enable command does not accept any arguments")
-    name = cluster.profile.short_name
-    if not cluster.is_named(args.override) and any(
-        deletion.holds_kubernetes(cluster, root) for root in ROOTS
-    ):
-        raise LineError(f"this locks Kubernetes out; override with --override={name}", REFUSED)
+    require_consent(cluster, args, _locks_kubernetes_out(cluster))
     try:
         cluster.change("AuthEnable", "AuthEnable")
     except LineError as error:
@@ -56,6 +53,11 @@ def _enable(cluster: SelectedCluster, args: argparse.Namespace, words: list[str]
         cluster.change("AuthUserGrantRole", "UserGrantRole root root", user="root", role="root")
         cluster.change("AuthEnable", "AuthEnable")
     write(["Authentication Enabled"])
+
+
+def _locks_kubernetes_out(cluster: SelectedCluster) -> Iterator[Refusal]:
+    if any(deletion.holds_kubernetes(cluster, root) for root in ROOTS):
+        yield Refusal("this locks Kubernetes out", Lift.WAIVER)
 
 
 def _disable(cluster: SelectedCluster, _args: argparse.Namespace, words: list[str]) -> None:
@@ -74,10 +76,10 @@ def _status(cluster: SelectedCluster, args: argparse.Namespace, words: list[str]
 
 def _keep_clients(cluster: SelectedCluster, args: argparse.Namespace, change: AccessChange) -> None:
     """Refuse a change that may take permissions from Kubernetes or Patroni."""
-    if cluster.is_named(args.override):
-        return
+    require_consent(cluster, args, _locks_client_out(cluster, change))
 
-    name = cluster.profile.short_name
+
+def _locks_client_out(cluster: SelectedCluster, change: AccessChange) -> Iterator[Refusal]:
     with explained():
         try:
             client = cluster.first(lambda api: client_at_risk(cast(EtcdReader, api), change, cluster.timeout))
@@ -85,10 +87,10 @@ def _keep_clients(cluster: SelectedCluster, args: argparse.Namespace, change: Ac
             # The role root may read everything. Without it, the change fails with etcd's own error.
             return
         except Refused as error:
-            problem = f"cannot check whether this locks a client out: {error.message}"
-            raise LineError(f"{problem}; override with --override={name}", REFUSED) from None
+            yield Refusal(f"cannot check whether this locks a client out: {error.message}", Lift.WAIVER)
+            return
     if client:
-        raise LineError(f"this may lock {client} out; override with --override={name}", REFUSED)
+        yield Refusal(f"this may lock {client} out", Lift.WAIVER)
 
 
 # -- user ----------------------------------------------------------------------------------

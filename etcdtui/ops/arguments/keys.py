@@ -40,6 +40,8 @@ class Purge(StepArgs, frozen=True):
     keys: int
     risks: dict[str, int]
     """The number of keys for each risk."""
+    recipient: str = ""
+    """The public key for which the file is encrypted after the deletion."""
 
 
 class SavePurged(Purge, frozen=True):

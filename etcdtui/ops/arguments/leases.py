@@ -18,6 +18,8 @@ class RevokeLease(StepArgs, frozen=True):
     purposes: tuple[str, ...]
     """The `Purpose` values of the reviewed keys."""
     lock_key: str
+    recipient: str = ""
+    """The public key for which the file is encrypted after the revoke."""
 
 
 class RevokeIsSafe(CheckArgs, frozen=True):

@@ -25,6 +25,7 @@ from etcdtui.ops.shared.interrupted.reviewed_inputs import (
 )
 from etcdtui.ops.shared.interrupted.staleness import changes_since
 from etcdtui.ops.shared.interrupted.stored_steps import adapt_stored
+from etcdtui.ops.shared.keys.saved_by_plans import finish_files
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.runtime.plans.planning import Planning
 from etcdtui.runtime.plans.stale import StalePlan
@@ -98,7 +99,7 @@ class Resuming:
     def dismiss(self, plan: InterruptedPlan) -> None:
         """Remove a plan from the list and change nothing else. Raises UsageError or StoreError."""
         self._store.retire(self._reload(plan).id)
-        for note in node_records.forget(plan.entry.plan, self._session):
+        for note in (*node_records.forget(plan.entry.plan, self._session), *finish_files(plan.all_steps)):
             self._session.note(Severity.WARNING, note.text)
         snapshot_copies.delete_unused_copies(self._store)
         self._session.note(Severity.WARNING, f"{plan.title}: dismissed, {plan.why}")

@@ -153,6 +153,7 @@ def test_writes_between_the_save_and_the_deletion(api, run, cli, monkeypatch, co
 
     monkeypatch.setattr(deletion.SelectedCluster, "change", racing)
     result = run("del --prefix /registry/secrets/")
+    assert (result.code, result.out) == (6 if compacts else 0, "2\n")
     if compacts:
         assert saved(cli) == {key: value for key, value in before.items() if b"secrets" in key}
         assert "Warning: writes after revision" in result.err
@@ -185,15 +186,29 @@ def test_range_larger_than_one_grpc_message(api, run, cli):
     assert sum(map(len, saved(cli).values())) == 70 * 1_400_000
 
 
-def test_unwritable_state_directory_asks_on_a_terminal_and_warns_a_script(api, run, cli):
+def test_unwritable_state_directory_asks_on_a_terminal_and_refuses_a_script(api, run, cli):
     cli.audit.parent.mkdir(parents=True)
     (cli.audit.parent / "deleted").touch()
     result = run("del --prefix /registry/secrets/", typed="n\n")
     assert "Delete them without a copy?" in result.err
     assert len(stored(api)) == 5
-    result = run("del --prefix /registry/secrets/")
-    assert (result.code, result.out) == (0, "2\n")
-    assert "Warning: the keys were not saved: cannot write to" in result.err
+    for result in (
+        run("del --prefix /registry/secrets/"),
+        run("del --prefix /registry/secrets/ --yes", typed=""),
+        run("txn", stdin="\ndel --prefix /registry/secrets\n\n\n"),
+    ):
+        assert result.code == 3 and "cannot write to" in result.err and "add --no-save" in result.err
+    assert len(stored(api)) == 5
+
+    assert run("del --prefix /empty/").out == "0\n"
+    assert run("del --prefix /registry/secrets/ --no-save").out == "2\n"
+
+
+def test_loop_of_small_deletions_keeps_every_file(api, run, cli):
+    for number in range(12):
+        api.put(b"/tmp/%d/a" % number, b"", 20)
+        assert run(f"del --prefix /tmp/{number}/").code == 0
+    assert len(files(cli)) == 12
 
 
 def test_user_who_may_delete_but_not_read(api, run, cli, cluster):
@@ -207,8 +222,8 @@ def test_user_who_may_delete_but_not_read(api, run, cli, cluster):
         line = "del --prefix /registry/secrets/ --user janitor:pw"
         assert "cannot be counted: etcdserver: permission denied" in run(line, typed="n\n").err
         result = run(line)
-        assert (result.code, result.out) == (0, "2\n")
-        assert "not saved: etcdserver: permission denied" in result.err
+        assert result.code == 3 and "cannot be saved first: etcdserver: permission denied" in result.err
+        assert run(f"{line} --no-save").out == "2\n"
         assert not files(cli)
         result = run("del --prefix /registry/st --user root:pw")
         assert "--user root\n" in result.err

@@ -34,6 +34,7 @@ from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.keys import deleted_keys, undelete_flags
 from etcdtui.ops.shared.keys.names import count_keys, join_names
+from etcdtui.ops.shared.keys.saved_by_plans import finish_file
 from etcdtui.ops.shared.maintenance.executors import voter
 from etcdtui.suggestions import Command
 
@@ -82,10 +83,12 @@ def plan_revoke(request: Request, api: EtcdReader, lease_id: int, lock_key: str)
     if KeyPurpose.CHANGE_LOCK in purposes:
         hint = f"it expires within {duration(lease.granted_ttl)} after that plan or its console has ended"
         raise CannotPlan(f"{name} holds etcdtui's change lock, which protects a running plan", hint)
+    recipient = request.snapshot_settings.recipient
+    deleted_keys.check_recipient(recipient)
     file = str(deleted_keys.new_path(request.state.name))
     keys = count_keys(len(lease.keys))
     step = Step.of(
-        RevokeLease(lease_id, file, revision, _digest(lease), purposes, lock_key),
+        RevokeLease(lease_id, file, revision, _digest(lease), purposes, lock_key, recipient),
         f"save {keys} for undelete, then revoke the lease",
         f"Range of each key, written to {file}; LeaseRevoke({lease_id:016x})",
         guards=(WritesAccepted(grows=False), RevokeIsSafe(tuple(_sentences(uses, _RISKS)))),
@@ -133,6 +136,8 @@ def _revoke(args: RevokeLease, context: Context) -> StepResult:
     api = voter(context)
     path = Path(args.file)
     is_resumed = path.is_file()
+    if not is_resumed and (encrypted := deleted_keys.encrypted_path(path)).is_file():
+        return StepResult(f"the lease was already revoked; its keys are saved to {encrypted}")
     try:
         exists = _prepare(api, args, f"{context.state().cluster_id or 0:x}")
         if not exists and not is_resumed:
@@ -229,7 +234,11 @@ def _complete_file(api: EtcdReader, args: RevokeLease) -> list[Note]:
             except OSError as error:
                 text = f"the last writes to {count_keys(len(late))} cannot be saved: {error.strerror}"
                 notes.append(
-                    warning(f"{text}; restore them before the next compaction", _from_history(saved_at))
+                    warning(
+                        f"{text}; restore them before the next compaction",
+                        _from_history(saved_at),
+                        topic=Topic.INCOMPLETE,
+                    )
                 )
         return notes
 
@@ -241,24 +250,26 @@ def _result(args: RevokeLease, notes: list[Note], *, was_revoked: bool) -> StepR
     with contextlib.closing(deleted_keys.DeletedKeysFile(path)) as file:
         count = file.count()
         changed = sum(kv.mod_revision > args.revision for kv in file.keys(b""))
-        restore = _restore_command(args.file, file.keys(b""))
+        prefix, flags = _selection_of(file.keys(b""))
     if not count:
         path.unlink(missing_ok=True)
         return StepResult(f"{name} had no keys", tuple(notes), closing=closing_text)
-    deleted_keys.prune(path)
+    path, warnings = finish_file(path, args.recipient)
+    notes += warnings
     if changed:
         notes.append(warning(f"{count_keys(changed)} changed after the review; the new values are saved"))
     if args.purposes:
         notes.append(
             warning(f"a restored lock or leader key never expires: leave it out with {undelete_flags.EXCEPT}")
         )
+    restore = Command("undelete", (prefix,), (*deleted_keys.source_flags(path), *flags))
     notes.append(task("restore the keys, without a lease", restore))
     text = f"{count_keys(count)} saved to {path}"
     return StepResult(text, tuple(notes), closing=f"{closing_text}; {count_keys(count)} deleted")
 
 
-def _restore_command(file: str, keys: Iterable[KeyValue]) -> Command:
-    """Return the command that restores all of the saved keys."""
+def _selection_of(keys: Iterable[KeyValue]) -> tuple[str, tuple[str, ...]]:
+    """Return the prefix and the flags with which `undelete` selects all of the saved keys."""
     first = last = b""
     has_objects = False
     for kv in keys:
@@ -269,5 +280,4 @@ def _restore_command(file: str, keys: Iterable[KeyValue]) -> Command:
         shared += 1
     # Keep only the start of the prefix that a terminal and the argument parser leave as it is.
     plain = re.match(rb"(?!-)[ -~]{0,100}", first[:shared])
-    flags = ("--from", file, "--leased", *(["--short-lived"] if has_objects else []))
-    return Command("undelete", (plain[0].decode() if plain else "",), flags)
+    return plain[0].decode() if plain else "", ("--leased", *(["--short-lived"] if has_objects else []))

@@ -10,7 +10,7 @@ from etcdtui.errors import DeadlineExceeded, EtcdError, NotOffered, PlanStale, S
 from etcdtui.etcd.api import Verbatim
 from etcdtui.etcd.errors import blocking_alarm, is_overloaded, is_request_too_large, is_transient
 from etcdtui.etcd.values import KeyValue
-from etcdtui.model.notes import StepResult, task
+from etcdtui.model.notes import Note, StepResult, task
 from etcdtui.ops.actions.purge.filters import PurgeOptions
 from etcdtui.ops.actions.purge.selection import RISKS, Selection, Tally
 from etcdtui.ops.arguments.keys import DeletePurged, SavePurged
@@ -23,6 +23,7 @@ from etcdtui.ops.engine.executors import (
 )
 from etcdtui.ops.shared.keys import deleted_keys
 from etcdtui.ops.shared.keys.names import count_keys
+from etcdtui.ops.shared.keys.saved_by_plans import finish_file
 from etcdtui.ops.shared.maintenance.executors import voter
 from etcdtui.suggestions import Command
 
@@ -85,7 +86,6 @@ def _save(args: SavePurged, context: Context) -> str:
     except OSError as error:
         hint = "nothing was deleted; free space there, or set XDG_STATE_HOME"
         raise PlanStale(f"cannot save the keys in {path.parent}: {error.strerror}", hint) from None
-    deleted_keys.prune(path)
     _just_saved.add(args.file)
     changed = f"; {args.keys - count:,} changed since the review" if count < args.keys else ""
     return f"{count_keys(count)} saved to {path}{changed}"
@@ -95,6 +95,8 @@ def _save(args: SavePurged, context: Context) -> str:
 def _delete(args: DeletePurged, context: Context) -> StepResult:
     """Delete the keys of a file, except those that have changed. Safe to repeat."""
     path = Path(args.file)
+    if not path.is_file() and (encrypted := deleted_keys.encrypted_path(path)).is_file():
+        return _result(args, context, "the keys were already deleted", encrypted, [])
     if not path.is_file():
         raise StoreError(f"{path}: the saved keys are gone, so nothing more is deleted", "run purge again")
     if args.file not in _just_saved:
@@ -112,18 +114,20 @@ def _delete(args: DeletePurged, context: Context) -> StepResult:
             _report("deleted", done, total)
             deleter.delete_paced(batch)
             done += len(batch)
-    has_alarm = any(alarm.kind == "NOSPACE" for alarm in context.state().alarms or ())
     changed = f", {deleter.changed:,} kept because they have changed" if deleter.changed else ""
     text = f"{count_keys(total - deleter.changed)} deleted{changed}"
+    return _result(args, context, text, *finish_file(path, args.recipient))
+
+
+def _result(args: DeletePurged, context: Context, text: str, file: Path, warnings: list[Note]) -> StepResult:
+    has_alarm = any(alarm.kind == "NOSPACE" for alarm in context.state().alarms or ())
     shrink = Command("free-space")
+    restore = Command("undelete", (PurgeOptions(args.options).prefix,), deleted_keys.source_flags(file))
     tasks = (
         task("shrink the database", shrink if has_alarm else shrink.with_option("before_alarm")),
-        task(
-            "restore the keys",
-            Command("undelete", (PurgeOptions(args.options).prefix,), ("--from", args.file)),
-        ),
+        task("restore the keys", restore),
     )
-    return StepResult(text, tasks, closing=text)
+    return StepResult(text, (*warnings, *tasks), closing=text)
 
 
 def _is_temporary(error: EtcdError) -> bool:

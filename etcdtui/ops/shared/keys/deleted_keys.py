@@ -1,7 +1,8 @@
 """Files that hold the keys of a range deletion, so that `undelete --from` can restore them after compaction.
 
 A file is an SQLite database with its own application ID; ``user_version`` is the format version. It contains
-the values, which may be secret, so only its owner can read it.
+the values, which may be secret, so only its owner can read it. Once its deletion has ended, it is encrypted
+for the profile's snapshot recipient, if there is one.
 """
 
 import contextlib
@@ -13,29 +14,30 @@ import tempfile
 import time
 from collections import Counter
 from collections.abc import Iterable, Iterator
+from functools import partial
 from pathlib import Path
-from typing import NamedTuple
+from typing import IO, NamedTuple
 
 from etcdtui import paths
 from etcdtui.debug_log import suppress
-from etcdtui.errors import UsageError
+from etcdtui.errors import EtcdtuiError, StoreError, UsageError, os_errors
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.kubernetes.keys import group_of
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.records.audit import sync_directory
 from etcdtui.ops.shared.keys import undelete_flags
+lazy from etcdtui.ops.shared.backups import encryption
 
 FORMAT = 1
 SUFFIX = ".keys"
-MAX_FILES = 10
-"""Files retained per profile."""
-MAX_BYTES = 1 << 30
-"""Total size of the retained files of all profiles. The newest file is retained even if it is larger."""
+ENCRYPTED_SUFFIX = ".keys.age"
+RETENTION_DAYS = 30
 DISK_RESERVE = 256 << 20
 """Bytes that a large save leaves free, because etcd itself may be on the same disk."""
 
 _APPLICATION_ID = b"etDK"
 _DISK_CHECK_BYTES = 8 << 20
+_BLOCK_BYTES = 1 << 20
 _ABANDONED_AGE = 3600.0
 """Seconds without a write after which a temporary file is assumed to belong to a killed process."""
 _SCHEMA = f"""
@@ -93,9 +95,15 @@ def save(path: Path, origin: DeletionOrigin, keys: Iterable[KeyValue]) -> int:
     """Stream keys into a file and return their number. An existing file is replaced atomically.
 
     Raises OSError if the file cannot be written. On any error, an existing file stays as it was.
+    Expired files next to it are deleted. No other file is ever deleted to make room.
     """
     path.parent.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
     path.parent.mkdir(exist_ok=True, mode=0o700)
+    retained_bytes = _delete_expired(path)
+    # Small files may use a part of the reserve, but many of them must not fill the disk either.
+    if shutil.disk_usage(path.parent).free < min(retained_bytes, DISK_RESERVE):
+        raise OSError(errno.ENOSPC, "earlier files there leave too little disk space")
+
     descriptor, name = tempfile.mkstemp(prefix=".", suffix=".tmp", dir=path.parent)
     os.close(descriptor)
     try:
@@ -130,35 +138,82 @@ def _while_disk_has_space(keys: Iterable[KeyValue], directory: Path) -> Iterator
         yield kv
 
 
-def prune(newest: Path) -> None:
-    """Delete the oldest files next to `newest` until `MAX_FILES` and `MAX_BYTES` hold. Ignores errors."""
-    files = []
-    for path in (*newest.parent.glob(f"*{SUFFIX}"), *newest.parent.glob(".*.tmp")):
-        with suppress(OSError):
-            files.append((path, path.stat()))
-    files.sort(key=lambda file: (file[0] == newest, file[1].st_mtime_ns), reverse=True)
-    per_profile = Counter[str]()
-    total_bytes = 0
-    for path, status in files:
-        profile = path.name.rsplit(".", 2)[0]
-        if path.suffix != SUFFIX:
-            if time.time() - status.st_mtime < _ABANDONED_AGE:
-                continue
-        elif path == newest or (
-            per_profile[profile] < MAX_FILES and total_bytes + status.st_size <= MAX_BYTES
-        ):
-            per_profile[profile] += 1
-            total_bytes += status.st_size
+def _delete_expired(current: Path) -> int:
+    """Delete the expired and abandoned files next to `current`, and return the size of the others."""
+    retained_bytes = 0
+    now = time.time()
+    for path in current.parent.iterdir():
+        is_temporary = path.match(".*.tmp")
+        if path == current or not (is_temporary or path.name.endswith((SUFFIX, ENCRYPTED_SUFFIX))):
             continue
         with suppress(OSError):
-            path.unlink()
+            status = path.stat()
+            if now - status.st_mtime > (_ABANDONED_AGE if is_temporary else RETENTION_DAYS * 86_400):
+                path.unlink()
+            else:
+                retained_bytes += status.st_size
+    return retained_bytes
+
+
+def check_recipient(recipient: str) -> None:
+    """Raise UsageError if `encrypt` could not use a recipient. Call it before anything is deleted."""
+    if recipient:
+        encryption.parse_recipient(recipient)
+
+
+def encrypted_path(path: Path) -> Path:
+    return path.with_suffix(ENCRYPTED_SUFFIX)
+
+
+def encrypt(path: Path, recipient: str) -> Path:
+    """Replace a file with its encrypted form, and return its new path. Does nothing without a recipient.
+
+    Raises StoreError, and then leaves the file as it is.
+    """
+    if not recipient:
+        return path
+
+    target = encrypted_path(path)
+    try:
+        with (
+            path.open("rb") as plain,
+            tempfile.NamedTemporaryFile(
+                prefix=".", suffix=".tmp", dir=path.parent, delete_on_close=False
+            ) as file,
+        ):
+            encryption.encrypt(_blocks(plain), partial(_write, file), encryption.parse_recipient(recipient))
+            file.flush()
+            os.fsync(file.fileno())
+            Path(file.name).replace(target)
+        sync_directory(path.parent)
+        path.unlink()
+    except (OSError, EtcdtuiError) as error:
+        reason = error.strerror if isinstance(error, OSError) else error.message
+        raise StoreError(f"{path} stays unencrypted: {reason}") from None
+    return target
+
+
+def _blocks(stream: IO[bytes]) -> Iterator[bytes]:
+    return iter(partial(stream.read, _BLOCK_BYTES), b"")
+
+
+def _write(stream: IO[bytes], block: bytes) -> None:
+    stream.write(block)
+
+
+def source_flags(path: Path) -> tuple[str, ...]:
+    """Return the flags with which `undelete` reads a file."""
+    identity = ("--identity", "FILE") if path.name.endswith(ENCRYPTED_SUFFIX) else ()
+    return "--from", os.fspath(path), *identity
 
 
 def is_deleted_keys_file(path: Path) -> bool:
-    """Return whether a path is such a file, judging by its content. False if it cannot be read."""
+    """Return whether a path is such a file, by its content or, if encrypted, by its name."""
     try:
         if not path.is_file():
             return False
+        if path.name.endswith(ENCRYPTED_SUFFIX):
+            return True
         with path.open("rb") as stream:
             header = stream.read(72)
     except OSError:
@@ -166,18 +221,39 @@ def is_deleted_keys_file(path: Path) -> bool:
     return header.startswith(b"SQLite format 3\0") and header[68:] == _APPLICATION_ID
 
 
+@contextlib.contextmanager
+def _decrypted(path: Path, identity: Path | None) -> Iterator[Path]:
+    """Yield a file as plain text. A decrypted copy loses its name afterwards, but stays readable if open."""
+    if not path.name.endswith(ENCRYPTED_SUFFIX):
+        yield path
+        return
+
+    keys = encryption.identities(identity, path.name)
+    with (
+        os_errors(UsageError, f"{path}: cannot decrypt it"),
+        path.open("rb") as encrypted,
+        tempfile.NamedTemporaryFile(prefix="etcdtui-") as file,
+    ):
+        encryption.decrypt(path.name, _blocks(encrypted), partial(_write, file), keys)
+        file.flush()
+        yield Path(file.name)
+
+
 class DeletedKeysFile:
     """Reads a file that `save` wrote. Implements `etcdtui.ops.shared.keys.compare.KeysAtTime`.
 
     Every method raises UsageError if the file is unreadable, damaged or of a newer format.
+
+    Args:
+        identity: the file with the secret key, if it is encrypted.
     """
 
     is_whole = False
 
-    def __init__(self, path: Path) -> None:
+    def __init__(self, path: Path, identity: Path | None = None) -> None:
         self.path = path
-        with self._reading():
-            uri = f"{path.absolute().as_uri()}?mode=ro&immutable=1"
+        with _decrypted(path, identity) as plain, self._reading():
+            uri = f"{plain.absolute().as_uri()}?mode=ro&immutable=1"
             self._database = sqlite3.connect(uri, uri=True, check_same_thread=False)
             try:
                 self.origin = self._read_origin()

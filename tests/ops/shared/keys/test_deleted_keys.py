@@ -4,6 +4,7 @@ import contextlib
 import os
 import random
 import sqlite3
+import time
 from types import SimpleNamespace
 
 import pytest
@@ -15,7 +16,6 @@ from etcdtui.ops.shared.keys.deleted_keys import (
     DeletedKeysFile,
     DeletionOrigin,
     is_deleted_keys_file,
-    prune,
     save,
 )
 
@@ -85,16 +85,24 @@ def test_save_stops_before_the_disk_is_full_and_keeps_the_previous_file(tmp_path
     assert read(path) == [KEY]
 
 
-def test_retention_counts_per_profile_and_limits_the_total_size(tmp_path, monkeypatch):
-    directory = tmp_path / "deleted"
-    directory.mkdir()
-    names = [".killed.tmp", "prod.0.keys", *(f"test.{number:02}.keys" for number in range(12))]
-    for number, name in enumerate(names):
-        (directory / name).write_bytes(bytes(10))
-        os.utime(directory / name, (number, number))
-    (directory / ".running.tmp").touch()
-    prune(directory / names[-1])
-    assert sorted(path.name for path in directory.iterdir()) == [".running.tmp", "prod.0.keys", *names[-10:]]
-    monkeypatch.setattr(deleted_keys, "MAX_BYTES", 5)
-    prune(directory / names[-1])
-    assert sorted(path.name for path in directory.iterdir()) == [".running.tmp", names[-1]]
+def test_files_are_kept_by_age(tmp_path):
+    days = {".killed.tmp": 1, ".running.tmp": 0, "old.keys": 31, "old.keys.age": 31, "notes.txt": 99}
+    days |= {f"prod.{number}.keys": 29 for number in range(12)}
+    for name, age in days.items():
+        (tmp_path / name).touch()
+        os.utime(tmp_path / name, (0, time.time() - age * 86_400))
+    save(tmp_path / "new.keys", ORIGIN, [KEY])
+    assert days.keys() - {path.name for path in tmp_path.iterdir()} == {
+        ".killed.tmp",
+        "old.keys",
+        "old.keys.age",
+    }
+
+
+def test_many_small_files_do_not_fill_the_disk(tmp_path, monkeypatch):
+    monkeypatch.setattr(deleted_keys.shutil, "disk_usage", lambda _: SimpleNamespace(free=1 << 20))
+    save(tmp_path / "a.keys", ORIGIN, [KEY])
+    save(tmp_path / "b.keys", ORIGIN, [KEY._replace(value=bytes(1 << 20))])
+    with pytest.raises(OSError, match="disk space"):
+        save(tmp_path / "c.keys", ORIGIN, [KEY])
+    assert sorted(path.name for path in tmp_path.iterdir()) == ["a.keys", "b.keys"]
