@@ -105,6 +105,8 @@ class Planning:
         row: EndpointRow | None = None,
         options: Mapping[str, Any] | None = None,
         stale: StalePlan | None = None,
+        *,
+        saved: tuple[Step, ...] = (),
     ) -> Plan:
         """Plan an action against the settled cluster state. Raises UsageError or GuardRefused.
 
@@ -114,6 +116,7 @@ class Planning:
         Args:
             options: the values of the action's fields, either parsed or as typed.
             stale: the interrupted plan whose place the new plan takes.
+            saved: the steps of the saved plan that is planned again.
         """
 
         def attempt(state: ClusterState) -> Plan:
@@ -126,7 +129,7 @@ class Planning:
                 state = self._session.settled(fresh=True)
                 current = current and state.row_by_key(moved(current, state) or current.key)
             with moment_of_review(self._action(action_id), self._session.provider, state, current):
-                return self._plan(action_id, state, current, options, stale)
+                return self._plan(action_id, state, current, options, stale, saved)
 
         try:
             return retry_during_transition(attempt, self._session)
@@ -156,6 +159,7 @@ class Planning:
         row: EndpointRow | None,
         options: Mapping[str, Any] | None,
         stale: StalePlan | None = None,
+        saved: tuple[Step, ...] = (),
     ) -> Plan:
         action = self._action(action_id)
         # A pod that runs another cluster is still ours. Its replacement has a guard against data loss.
@@ -168,9 +172,10 @@ class Planning:
             state = self._session.check_data(state, "planning")
         else:
             state = self._with_repairs(state)
-        request = self.full_request(state, row, values)
+        request = replace(self.full_request(state, row, values), reviewed=saved)
         if stale is not None:
-            request = replace(request, leaving=removed_by(stale.interrupted.all_steps))
+            steps = stale.interrupted.all_steps
+            request = replace(request, leaving=removed_by(steps), reviewed=() if action.replanned else steps)
 
         stored = engine_action.options_to_store(action, request)
         plan = replace(draft_plan(action, request), target="" if row is None else row.key, options=stored)
@@ -287,7 +292,7 @@ class Planning:
         check_plan(plan, state)
         plan = with_current_node_names(plan, state)
         row = find_target(plan, state, self._session.provider) if plan.target else None
-        new_plan = self.prepare(plan.action, row, reviewed_options(plan, plan.steps))
+        new_plan = self.prepare(plan.action, row, reviewed_options(plan, plan.steps), saved=plan.steps)
         if not has_same_steps(self._action(plan.action), plan, new_plan, state, self._session.provider):
             steps = ", ".join(step.title for step in new_plan.steps)
             raise PlanStale(f"the steps have changed since the plan was saved: {steps}", "make a new plan")

@@ -8,6 +8,7 @@ import shlex
 import subprocess
 import sys
 
+import pyrage
 import pytest
 
 from etcdtui.errors import EtcdError
@@ -164,7 +165,7 @@ def test_encrypted_objects_of_another_cluster_are_no_dependents(api, run):
 
 
 @pytest.mark.slow
-def test_user_with_one_root_is_guarded_there_and_warned_about_the_others(tmp_path, cli):
+def test_user_with_one_root_is_guarded_there_and_refused_for_the_others(tmp_path, cli):
     with running(tmp_path / "etcd", 1) as cluster, contextlib.closing(dial(target(cluster.urls[0]))) as api:
         put_all(api, {"/k/namespaces/default": secret("n"), "/k/secrets/ci/a": secret("a")})
         put_all(api, {"/k/pods/ci/b": secret("b", ownerReferences=[{"uid": "uid-a"}])})
@@ -175,46 +176,104 @@ def test_user_with_one_root_is_guarded_there_and_warned_about_the_others(tmp_pat
             cluster.etcdctl(*line.split())
         result = cli("purge", "/k/secrets/", "--endpoints", cluster.urls[0], "--user=app:secret", "--dry-run")
         assert "owned by these" in result.stdout and "may not read all keys" in result.stdout, result.stderr
+        result = cli("purge", "/k/pods/", "--endpoints", cluster.urls[0], "--user=app:secret", "--yes")
+        assert result.returncode == 3 and "may not read all keys" in result.stderr
 
 
 @pytest.mark.parametrize(
-    ("arguments", "warnings"),
+    ("arguments", "refusal"),
     [
-        ("secrets/ci/ --label made-by!=keep", []),
-        ("secrets/ --in-namespace ci --except keep", []),
-        ("secrets/ci/ --label made_by!=keep", ["no object has the label made_by (did you mean made-by?)"]),
-        ("secrets/ci/ --label made-by!=keep,made-by!=kep", ["--label made-by!=kep excludes nothing"]),
-        ("secrets/ci/ --except keep,kep", ["--except kep excludes nothing"]),
-        ("secrets/ci/ --only ci --in-namespace ci --older-than 7", ["--only", "--in-name", "--older-than"]),
-        ("clusterrole", ["2 kinds: clusterrolebindings (1), clusterroles (1)", "RBAC objects"]),
-        ("secrets/shop/", ["Helm release records"]),
-        ("configmaps/", ["Helm release records"]),
+        ("secrets/ci/ --label made-by!=keep", ""),
+        ("secrets/ --in-namespace ci --except keep", ""),
+        ("secrets/ci/ --only ci --in-namespace ci --older-than 7", ""),
+        ("secrets/ci", ""),
+        ("clusterroles/", ""),
+        ("configmaps/ --label OWNER=TILLER", ""),
+        ("secrets/ci/ --label made_by!=keep", "no object has the label made_by (did you mean made-by?)"),
+        ("secrets/ci/ --label made-by!=keep,made-by!=kep", "--label made-by!=kep excludes nothing"),
+        ("secrets/ci/ --except keep,kep", "--except kep excludes nothing"),
+        ("secrets/c", "matches longer names: 2, such as"),
+        ("clusterrole", "2 kinds: clusterrolebindings (1), clusterroles (1)"),
+        ("secrets/shop/", "Helm release records"),
+        ("configmaps/", "Helm release records"),
     ],
 )
-def test_review_leads_with_likely_mistakes(api, run, arguments, warnings):
+def test_likely_mistakes_are_refused(api, run, arguments, refusal):
     objects = {
         "secrets/ci/a": secret("a"),
         "secrets/ci/keep": secret("b", labels={"made-by": "keep"}),
-        "secrets/shop/sh.helm.release.v1.web.v1": ENCRYPTED,
+        "secrets/shop/sh.helm.release.v1.web.v1": secret("f"),
         "configmaps/kube-system/web.v1": secret("c", labels={"OWNER": "TILLER"}),
         "clusterroles/admin": secret("d"),
         "clusterrolebindings/admin": secret("e"),
     }
     put_all(api, {f"/registry/{name}": value for name, value in objects.items()})
     prefix, _, flags = arguments.partition(" ")
-    plan = json.loads(run(f"purge /registry/{prefix} prod {flags} --dry-run -o json").stdout)["plan"]
-    for text, line in zip(warnings, plan["consequences"], strict=False):
-        assert line.startswith("warning: ") and text in line
-    assert plan["consequences"][len(warnings)].startswith("deletes ")
+    result = json.loads(run(f"purge /registry/{prefix} prod {flags} --dry-run -o json").stdout)
+    assert result["waivable"] == (["keys-as-intended"] if refusal else [])
+    assert refusal in result["message"]
+
+
+def test_prefix_that_matches_a_longer_name_needs_a_waiver(api, run):
+    put_all(api, {"/jobs/ci/a": b"1", "/jobs/ci-prod/a": b"2", "/jobs/tmp-1": b"3"})
+    before = stored(api)
+    result = run("purge /jobs/ci prod --yes")
+    assert result.returncode == 3 and "use /jobs/ci/" in result.stderr and stored(api) == before
+
+    assert "1 key deleted" in run("purge /jobs/tmp- prod --yes").stdout
+    assert "2 keys deleted" in run("purge /jobs/ci prod --yes --waive keys-as-intended").stdout
 
 
 @pytest.mark.parametrize("flags", ["--yes", "--yes -o json"])
 def test_warnings_follow_the_impact_and_are_printed_with_yes(api, run, flags):
     flood(api, 3)
-    line = "purge /jobs prod --except typo"
-    first, second = run(f"{line} --dry-run").stdout.splitlines()[4:6]
-    assert first == "warning: --except typo excludes nothing" and "does not end in /" in second
-    assert run(f"{line} {flags}").stderr.splitlines() == [first, second]
+    line = "purge /jobs --only jobs prod"
+    first = run(f"{line} --dry-run").stdout.splitlines()[4]
+    assert first == "warning: --only jobs excludes nothing"
+    assert run(f"{line} {flags}").stderr.splitlines() == [first]
+
+
+def test_saved_plan_deletes_only_the_reviewed_keys(api, run, tmp_path):
+    flood(api, 3)
+    run(f"purge /jobs/ prod --save {tmp_path}/plan")
+    later = {"/jobs/00001": b"changed", "/jobs/new": b"new"}
+    put_all(api, later)
+    assert "2 keys deleted" in run(f"run {tmp_path}/plan prod --yes").stdout
+    assert {key: value for key, value in stored(api).items() if key.startswith("/jobs/")} == later
+
+
+@pytest.mark.parametrize("line", ["compact", "free-space --before-alarm --pause 0"])
+def test_saved_compaction_keeps_later_history_and_names_its_loss(api, run, tmp_path, line):
+    flood(api, 2)
+    api.delete(b"/jobs/00000", 20)
+    run(f"{line} prod --keep 0 --save {tmp_path}/plan")
+    api.delete(b"/jobs/00001", 20)
+    api.put(b"/other", b"", 20)
+    result = run(f"run {tmp_path}/plan prod --yes --override prod")
+    assert result.returncode == 0 and "can no longer be restored" in result.stderr
+    assert "1 key written back" in run("undelete /jobs/ prod --yes").stdout
+
+
+@pytest.mark.parametrize("line", ["purge /jobs/ prod --yes", "del /jobs/ --prefix prod"])
+def test_saved_keys_are_encrypted_for_the_recipient(api, run, cli, cluster, tmp_path, line):
+    identity = pyrage.x25519.Identity.generate()
+    (tmp_path / "key").write_text(str(identity))
+    profile = {
+        "kind": "endpoints",
+        "endpoints": cluster.urls,
+        "snapshots": {"recipient": str(identity.to_public())},
+    }
+    cli.config(json.dumps({"profiles": {"prod": profile}}))
+    api.put(b"/jobs/token", b"hunter2", 20)
+    before = stored(api)
+
+    result = run(line)
+    (file,) = saved_files(cli)
+    assert f"--from {file} --identity FILE" in result.stdout + result.stderr
+    assert b"hunter2" not in file.read_bytes()
+    assert "encrypted" in run(f"undelete /jobs/ prod --from {file} --yes").stderr
+    assert run(f"undelete /jobs/ prod --from {file} --identity {tmp_path}/key --yes").returncode == 0
+    assert stored(api) == before
 
 
 def test_bare_age_is_spelled_out(api, run):

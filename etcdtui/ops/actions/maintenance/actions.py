@@ -23,7 +23,7 @@ from etcdtui.model.state.space import (
 from etcdtui.model.text import duration, name_list, plural, sanitize, si_bytes
 from etcdtui.ops.actions.backups import plan_save
 from etcdtui.ops.actions.maintenance.history import DiscardedHistory, measure
-from etcdtui.ops.arguments.maintenance import AlarmGone
+from etcdtui.ops.arguments.maintenance import AlarmGone, Compact
 from etcdtui.ops.engine.action import (
     Action,
     Kind,
@@ -35,7 +35,7 @@ from etcdtui.ops.engine.action import (
     require_member_list,
 )
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
-from etcdtui.ops.engine.plan import Plan, Step, guarded_like, wait_step
+from etcdtui.ops.engine.plan import Plan, Step, all_args, guarded_like, wait_step
 from etcdtui.ops.shared.backups.save_snapshot import status_of
 from etcdtui.ops.shared.maintenance import steps as maintenance_steps
 from etcdtui.ops.shared.maintenance.compare import compare_step
@@ -142,10 +142,15 @@ def _after_snapshot(request: Request, compact: Step) -> tuple[Step, ...]:
     return replace(save, guards=(*save.guards, *compact.guards)), compact
 
 
+def _reviewed_revision(request: Request) -> int | None:
+    """Return the revision of the stored plan that is planned again. Later history was not reviewed."""
+    return next((compact.revision for compact in all_args(request.reviewed, Compact)), None)
+
+
 def _target(request: Request, now: int) -> tuple[int, str]:
     """Return the revision to compact to, and a description of the history that is kept."""
     options = CompactOptions.of(request)
-    if (revision := options.revision) is not None:
+    if (revision := _reviewed_revision(request) or options.revision) is not None:
         return revision, f"{now - revision} later ones are kept"
     if (span := options.last) is not None:
         kept = f"writes of the last {duration(span)} are kept"
@@ -394,8 +399,9 @@ def plan_free_space(request: Request) -> Plan:
     if now - keep < 1 or not rows:
         raise UsageError(f"{name}: at revision {now} there is no history to delete before the last {keep}")
     quota = options.quota
-    compact = maintenance_steps.compact_step(state, now - keep, physical=True)
-    history = _discarded_history(request, now - keep)
+    revision = _reviewed_revision(request) or now - keep
+    compact = maintenance_steps.compact_step(state, revision, physical=True)
+    history = _discarded_history(request, revision)
     defrags = maintenance_steps.defrag_steps(state, rows, options.pause)
     disarm = maintenance_steps.disarm_step("NOSPACE", quota)
     if not has_alarm:
@@ -411,7 +417,7 @@ def plan_free_space(request: Request) -> Plan:
     )
     consequences = (
         effect(
-            f"the history before revision {now - keep} is deleted; every key keeps its value",
+            f"the history before revision {revision} is deleted; every key keeps its value",
             topic=Topic.LOSS,
         ),
         *_effect_on_undelete(request, history),

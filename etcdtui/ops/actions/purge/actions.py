@@ -2,7 +2,7 @@
 
 import time
 
-from etcdtui.errors import AlreadyDone, CannotPlan, UsageError
+from etcdtui.errors import AlreadyDone, CannotPlan, PlanStale, UsageError
 from etcdtui.model.durations import spell_duration
 from etcdtui.model.health import Remedy
 from etcdtui.model.state.space import defrag_order
@@ -13,7 +13,7 @@ from etcdtui.ops.actions.purge.review import review
 from etcdtui.ops.actions.purge.selection import Selection
 from etcdtui.ops.arguments.keys import DeletePurged, PurgeIsSafe, SavePurged, WritesAccepted
 from etcdtui.ops.engine.action import Action, Request, Scope, make_plan
-from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.ops.shared.keys import deleted_keys
 from etcdtui.ops.shared.keys.names import count_keys
 
@@ -28,9 +28,15 @@ def plan_purge(request: Request) -> Plan:
     voters = defrag_order(state) or [row for row, _ in state.answering]
     if not voters:
         raise CannotPlan("no member answers")
+    recipient = request.snapshot_settings.recipient
+    deleted_keys.check_recipient(recipient)
+
+    earlier = next(iter(all_args(request.reviewed, SavePurged)), None)
     if options.older_than is not None:
-        stored["created_before"] = time.time() - stored.pop("older_than")
-    selection = Selection(request.reader(voters[-1].endpoint), request.scan, stored)
+        created_before = time.time() - stored.pop("older_than")
+        stored["created_before"] = (earlier.options if earlier else {}).get("created_before", created_before)
+    api = request.reader(voters[-1].endpoint)
+    selection = Selection(api, request.scan, stored, earlier.revision if earlier else 0)
     for _ in selection.read():
         pass
     prefix = sanitize(options.prefix, 200)
@@ -38,13 +44,19 @@ def plan_purge(request: Request) -> Plan:
     if not total.keys:
         hint = f"the filters rule out {count_keys(selection.kept)}" if selection.kept else ""
         raise AlreadyDone(f"nothing to purge below {prefix}", hint)
+    if earlier and total.keys > earlier.keys:
+        text = f"{count_keys(total.keys)} match, but only {earlier.keys:,} were reviewed"
+        raise PlanStale(text, "run purge again")
+
     risks = describe_risks(selection.risks)
+    if selection.is_partly_checked:
+        risks.append("this user may not read all keys, so dependents below other roots were not checked")
     if options.prefix == "/" and not any(selection.filters.has_excluded.values()):
         risks.append("this deletes every key below /")
     guards = (WritesAccepted(grows=False), PurgeIsSafe(tuple(risks)))
     file = str(deleted_keys.new_path(state.name))
     risky_keys = {name: tally.keys for name, tally in selection.risks.items()}
-    reviewed = (file, stored, selection.revision, total.keys, risky_keys)
+    reviewed = (file, stored, selection.revision, total.keys, risky_keys, recipient)
     selected = count_keys(total.keys)
     if options.older_than is not None:
         selected += f" older than {spell_duration(options.older_than)}"

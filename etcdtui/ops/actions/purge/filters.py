@@ -8,7 +8,9 @@ from etcdtui.errors import CannotPlan, UsageError
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.kubernetes.keys import KubernetesKey
 from etcdtui.model.kubernetes.objects import Metadata, encryption
+from etcdtui.model.notes import Note, harm, warning
 from etcdtui.model.text import sanitize
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.engine.action import Kind, Options, option
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.shared.keys.names import OWN_PREFIX, matches, to_bytes, to_text
@@ -107,8 +109,14 @@ class Filters:
             and self._record(self._check_metadata(kv, metadata))
         )
 
-    def warnings(self) -> Iterator[str]:
-        """Describe the filters that have excluded nothing. The usual cause is a typo."""
+    def notes(self) -> Iterator[Note]:
+        """Describe the filters that have excluded nothing.
+
+        A typo in a filter that names the keys to delete selects nothing. In one that names the keys to keep,
+        it selects everything.
+        """
+        keeping = {str(Option("except", pattern)) for pattern in self._except}
+        keeping.update(flag for flag, (_, _, wanted) in self._labels.items() if not wanted)
         for flag in (flag for flag, has_excluded in self.has_excluded.items() if not has_excluded):
             text = f"{sanitize(flag, 100)} excludes nothing"
             name = self._labels[flag][0] if flag in self._labels else ""
@@ -116,7 +124,15 @@ class Filters:
                 text += f": no object has the label {name}"
                 for similar in get_close_matches(name, self._label_names, 1):
                     text += f" (did you mean {sanitize(similar, 100)}?)"
-            yield text
+            if flag in keeping:
+                yield harm(Risk.UNINTENDED_KEYS, f"{text}; correct it or leave it out")
+            else:
+                yield warning(text)
+
+    def mentions(self, word: str) -> bool:
+        """Return whether the prefix, or a filter that names the keys to delete, contains a lowercase word."""
+        labels = (flag for flag, (_, _, wanted) in self._labels.items() if wanted)
+        return any(word in text.lower() for text in (to_text(self.prefix), *self._only, *labels))
 
     def _record(self, results: Iterator[tuple[str, bool]]) -> bool:
         passes_all = True

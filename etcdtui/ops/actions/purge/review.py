@@ -2,38 +2,50 @@
 
 from collections.abc import Iterator
 
-from etcdtui.model.notes import Note, Topic, effect, warning
+from etcdtui.model.notes import Note, Topic, effect, harm, warning
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.ops.actions.purge.selection import Selection
+from etcdtui.model.waivers import Risk
+from etcdtui.ops.actions.purge.selection import Selection, Tally
 from etcdtui.ops.arguments.keys import PurgeIsSafe
 from etcdtui.ops.engine.answers import Lift, Pass, Refusal
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.keys import undelete_flags
 from etcdtui.ops.shared.keys.names import count_keys, join_names
+from etcdtui.suggestions import Option
 
 _SHOWN_GROUPS = 8
 
 
 def review(selection: Selection, prefix: str) -> tuple[Note | str, ...]:
     """Return the consequences of the plan. The prefix must be sanitized."""
-    return *map(warning, _likely_mistakes(selection, prefix)), *_effects(selection)
+    return *_likely_mistakes(selection, prefix), *_effects(selection)
 
 
-def _likely_mistakes(selection: Selection, prefix: str) -> Iterator[str]:
-    yield from selection.filters.warnings()
+def _likely_mistakes(selection: Selection, prefix: str) -> Iterator[Note]:
+    filters = selection.filters
+    yield from filters.notes()
     if len(selection.kinds) > 1:
         kinds = [f"{sanitize(kind, 100)} ({count:,})" for kind, count in selection.kinds.most_common()]
-        yield f"the prefix spans {len(kinds)} kinds: {join_names(kinds, _SHOWN_GROUPS)}"
-    elif not prefix.endswith("/"):
-        yield f"the prefix does not end in /, so it also matches longer names such as {prefix}-2/"
-    for tally, text in (
-        (selection.rbac, "RBAC objects, so users and controllers can lose their permissions"),
-        (selection.helm, "Helm release records, which Helm needs to upgrade, roll back and uninstall"),
-    ):
-        if tally.keys:
-            yield f"this deletes {text}: {tally.keys:,}, such as {tally.samples[0]}"
-    if selection.is_partly_checked:
-        yield "this user may not read all keys, so dependents below other roots were not checked"
+        text = f"the prefix spans {len(kinds)} kinds: {join_names(kinds, _SHOWN_GROUPS)}"
+        yield harm(Risk.UNINTENDED_KEYS, f"{text}; purge one kind at a time")
+    elif selection.longer_names.keys:
+        text = f"the prefix does not end in /, so it matches longer names: {_sample(selection.longer_names)}"
+        yield harm(Risk.UNINTENDED_KEYS, f"{text}; use {prefix}/")
+
+    if selection.rbac.keys:
+        text = "this deletes RBAC objects, so users and controllers can lose their permissions"
+        yield warning(f"{text}: {_sample(selection.rbac)}")
+    if selection.helm.keys:
+        text = "this deletes Helm release records, which Helm needs to upgrade, roll back and uninstall"
+        text += f": {_sample(selection.helm)}"
+        if filters.mentions("helm") or filters.mentions("tiller"):
+            yield warning(text)
+        else:
+            yield harm(Risk.UNINTENDED_KEYS, f"{text}; leave them out with {Option('except')}")
+
+
+def _sample(tally: Tally) -> str:
+    return f"{tally.keys:,}, such as {tally.samples[0]}"
 
 
 def _effects(selection: Selection) -> Iterator[Note | str]:

@@ -73,6 +73,8 @@ class Selection:
         self.risks: dict[str, Tally] = {}
         """The affected keys for each risk in `RISKS`."""
         self.kinds = Counter[str]()
+        self.longer_names = Tally()
+        """The keys in which the last word of the prefix is only the start of a segment."""
         self.rbac = Tally()
         self.helm = Tally()
         self.has_objects = False
@@ -151,6 +153,9 @@ class Selection:
     def _count(self, kv: KeyValue, parts: KubernetesKey | None, metadata: Metadata | None) -> None:
         self.total.add(kv, parts)
         self.leased += bool(kv.lease)
+        end = len(self.filters.prefix)
+        if to_text(self.filters.prefix)[-1].isalnum() and kv.key[end : end + 1] not in (b"", b"/"):
+            self.longer_names.add(kv, parts)
         if kv.key.startswith(BOOTSTRAP_PREFIX):
             self._add_risk("bootstrap", kv, parts)
         if parts is None:
