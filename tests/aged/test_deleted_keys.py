@@ -49,7 +49,7 @@ def test_purge_deletes_only_the_selection_and_its_file_restores_it(aged, cli, ga
 def test_undelete_restores_the_last_version_of_each_key_in_the_history(aged, cli, gateway):
     gateway.call("kv/deleterange", key=b"/app/", range_end=b"/app0")
     last = {key: record for key, versions in aged.history.items() for _, record in versions if record}
-    succeed(cli, "undelete", "/app/", "demo", "--yes")
+    succeed(cli, "undelete", "/app/", "demo", "--since", "1", "--yes")
     leases = {0, *aged.state.leases}
     expected = {
         key: record for key, record in last.items() if key.startswith(b"/app/") and record.lease in leases

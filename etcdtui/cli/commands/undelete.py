@@ -102,7 +102,9 @@ def _arguments(command: Any) -> None:
         "saved (default: the cluster's history)",
     )
     command.add_argument(
-        "--identity", metavar="FILE", help="decrypt the snapshot with the secret key in FILE"
+        "--identity",
+        metavar="FILE",
+        help="decrypt the snapshot or the saved keys with the secret key in FILE",
     )
     text = "keys that match PATTERN, or have it between slashes; may be repeated"
     command.add_argument("--only", action="append", default=[], metavar="PATTERN", help=f"select only {text}")
@@ -140,6 +142,7 @@ def undelete(args: argparse.Namespace) -> int:
         now = ClusterMoment(session)
         changes = session.changes
         source = _source(args, file, lambda: session, now)
+        source = source._replace(is_damaged=isinstance(file, SnapshotFile) and bool(file.warnings))
         plan, review = prepare(changes.request(), changes.store, source, now, _for_profile(options, session))
         try:
             if args.output == "json":
@@ -171,6 +174,7 @@ def _filter(args: argparse.Namespace) -> UndeleteFilter:
         since=since,
         until=until,
         leased=getattr(args, "leased", False),
+        is_chosen=args.since is not None or args.at not in (None, revisions.LAST),
     )
 
 
@@ -375,7 +379,8 @@ def _open_file(
     if path is None:
         return None
     if is_deleted_keys_file(user_path(path)):
-        return stack.enter_context(contextlib.closing(DeletedKeysFile(user_path(path))))
+        identity = user_path(args.identity) if args.identity else None
+        return stack.enter_context(contextlib.closing(DeletedKeysFile(user_path(path), identity)))
     return stack.enter_context(opened_file(path, args.identity, to_bytes(args.prefix)))
 
 

@@ -226,7 +226,7 @@ def test_default_source_is_the_history_since_the_last_compaction(
     assert "303 keys as of saved-after-it.db, the moment before their deletion" in capsys.readouterr().out
     assert store.run("diff", "/") == 0
     assert "301 deleted, 0 changed, 0 created, 1 recreated" in capsys.readouterr().out
-    assert store.run("undelete", "/", "--yes") == 0
+    assert store.run("undelete", "/", "--since", str(store.revision), "--yes") == 0
     assert "301 keys written back" in capsys.readouterr().out
     after = store.all()
     assert (after[b"/late"].value, after[b"/app/3"].value, after[b"/app/4"].value) == (
@@ -264,7 +264,12 @@ def test_deletions_are_chosen_by_revision(store: Store, capsys: pytest.CaptureFi
         }
     assert store.run("diff", "/other") == 0
     assert re.search(rf"/other .* {second} ", capsys.readouterr().out)
-    assert store.run("undelete", "/", "--yes") == 0
+
+    for source in ((), ("--from", str(store.snapshot)), ("--until", str(second))):
+        assert store.run("undelete", "/", *source, "--yes") == 3
+        assert f"--since; the latest began at revision {second}" in capsys.readouterr().err
+    assert not store.all()
+    assert store.run("undelete", "/", "--since", str(first), "--yes") == 0
     assert "2 separate deletions" in capsys.readouterr().out
 
 
@@ -365,6 +370,10 @@ def test_wrong_checksum_is_reported_although_every_page_is_readable(
     store.snapshot.write_bytes(store.snapshot.read_bytes().replace(b"value 299", b"value 29X"))
     assert run("undelete", "/other", "--from", str(store.snapshot), "--to-files", str(tmp_path / "out")) == 0
     assert "damaged: wrong checksum" in capsys.readouterr().err
+
+    line = ("undelete", "/app/", "--from", str(store.snapshot), "--yes")
+    assert store.run(*line) == 3 and list(store.all()) == [b"/other"]
+    assert store.run(*line, "--waive", "snapshot-is-intact") == 0
 
 
 def test_long_key_does_not_pad_the_other_rows(store: Store, capsys: pytest.CaptureFixture[str]) -> None:

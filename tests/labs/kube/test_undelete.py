@@ -44,10 +44,12 @@ def filled(place: Place) -> Iterator[Place]:
 @pytest.mark.long
 def test_deleted_objects_come_back(filled: Place, etcd: EtcdWriter) -> None:
     before = identities(filled)
+    first_deletion = etcd.status(20).revision
     filled.run("delete", "deployment,configmap,service", "web")
     filled.run("delete", "crd", f"widgets.{filled.name}.example.com")
     wait_until(lambda: not filled.pods(), "the pod is gone", 60)
-    assert run("undelete", "/registry/", "--endpoints", etcd.target.url, "--only", filled.name, "--yes") == 0
+    selection = ("--only", filled.name, "--since", str(first_deletion))
+    assert run("undelete", "/registry/", "--endpoints", etcd.target.url, *selection, "--yes") == 0
     filled.wait_ready(1)
     wait_until(lambda: _listed(filled, before), "all objects are back", 60)
 
@@ -62,8 +64,9 @@ def test_deleted_namespace_comes_back_from_a_snapshot(
     written = [yaml.safe_load(file.read_text()) for file in files.rglob("*.yaml")]
     assert {"Deployment", "Widget", "ConfigMap", "Secret", "Service"} <= {body["kind"] for body in written}
     filled.run("apply", "--dry-run=server", "-R", "-f", str(files))
+    since = ("--since", str(etcd.status(20).revision))
     filled.run("delete", "namespace", filled.name, timeout=150)
-    assert run("undelete", *source, "--endpoints", etcd.target.url, "--yes") == 0
+    assert run("undelete", *source, *since, "--endpoints", etcd.target.url, "--yes") == 0
     filled.wait_ready(1)
     wait_until(lambda: _listed(filled, before), "the namespace is back with all of them", 60)
     capsys.readouterr()

@@ -136,7 +136,7 @@ def test_whole_namespace(
     for source in ((), ("--from", str(snapshot)), ("--from", str(member))):
         place.run("delete", "namespace", place.name, timeout=600)
         place.run("delete", "crd", crd, timeout=600)
-        assert run("undelete", "/registry/", *source, *only, "--yes") == 0
+        assert run("undelete", "/registry/", *source, *only, "--yes", "--waive", "keys-as-intended") == 0
         wait_until(lambda: before.keys() <= managed(place).keys(), "all objects are back", 180, 1)
         place.wait_ready(2)
         now = {item["metadata"]["uid"]: item["metadata"] for item in place.get(OWNERS)["items"]}

@@ -1,12 +1,14 @@
 """The plan that writes deleted keys back, its guard and its executor."""
 
 from contextlib import closing
+from dataclasses import replace
 
 from etcdtui.errors import AlreadyDone, CannotPlan, PlanStale
 from etcdtui.model.notes import StepResult, Topic, effect
 from etcdtui.model.state.space import spaces
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.ops.actions.undelete.chosen import ChosenKeys, delete_abandoned, delete_values
+from etcdtui.ops.actions.undelete.harms import harms_of
 from etcdtui.ops.actions.undelete.review import UndeleteReview
 from etcdtui.ops.actions.undelete.scope import UndeleteFilter, UndeleteScope
 from etcdtui.ops.actions.undelete.selection import Selector
@@ -49,7 +51,8 @@ def prepare(
         chosen.save()
         review = UndeleteReview(selection, scope.catalog)
         if selection.restored:
-            return _plan(request, source, review, *chosen.total(), overwrites=options.changed), review
+            plan = _plan(request, source, review, *chosen.total(), overwrites=options.changed)
+            return replace(plan, notes=(*plan.notes, *harms_of(selection, scope, now))), review
         if selection.is_blocked or selection.lost_history:
             raise CannotPlan("; ".join(review.warnings()))
         text = f"nothing to bring back below {sanitize(to_text(options.prefix))} as of {source.name}"

@@ -41,6 +41,8 @@ class UndeleteFilter:
     """Whether keys whose lease has expired are restored without a lease."""
     lock_key: bytes = b""
     """The key of the profile's change lock."""
+    is_chosen: bool = False
+    """Whether the operator has picked the keys one by one, or has named the moment to go back to."""
 
     def matches(self, key: bytes) -> bool:
         """Return whether the name of a key is selected."""
@@ -68,6 +70,7 @@ class UndeleteScope:
         self.catalog = Catalog(source.then, now)
         self.deletions = Deletions(source, self.catalog)
         self._namespace_began = cache(self._read_namespace_began)
+        self._dated_namespaces = set[str]()
         self.undated_namespaces = set[str]()
         """Deleted namespaces of the filter for which the start of the deletion is not known."""
         self._first_revision = source.log.first if source.log else 0
@@ -81,6 +84,12 @@ class UndeleteScope:
             f"etcd compacted its history while it was read, so keys deleted up to revision {log.first} "
             f"may be missing (use {flags.FROM})"
         )
+
+    def names_deletions(self) -> bool:
+        """Return whether the filter says how far back to go. Ask after all keys were considered."""
+        options = self.options
+        has_namespaces = bool(options.namespaces) and self._dated_namespaces.issuperset(options.namespaces)
+        return options.is_chosen or bool(options.since) or has_namespaces
 
     def includes(self, kv: KeyValue) -> bool:
         """Return whether the patterns and namespaces select a key."""
@@ -154,8 +163,9 @@ class UndeleteScope:
         key = parts.key_of(NAMESPACES, namespace)
         if self.deletions.has_survived(key, deletion.began or latest_possible):
             return ""
-        began = self._namespace_began(key)
-        if not began and self.catalog.now is not None and self.catalog.current(key) is None:
+        if began := self._namespace_began(key):
+            self._dated_namespaces.add(namespace)
+        elif self.catalog.now is not None and self.catalog.current(key) is None:
             self.undated_namespaces.add(namespace)
         if 0 < (deletion.began or latest_possible) < began:
             return (

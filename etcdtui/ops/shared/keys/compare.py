@@ -63,6 +63,8 @@ class OldValueSource(NamedTuple):
     """Returns the time of a revision in Unix seconds, if it is known."""
     hint: str = ""
     """Suggests another source if no key is found."""
+    is_damaged: bool = False
+    """Whether the keys were salvaged from a damaged file."""
 
 
 class KeyDifference(NamedTuple):

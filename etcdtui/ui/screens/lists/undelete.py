@@ -122,6 +122,8 @@ class UndeleteScreen(ListScreen[_Row, bool]):
         self._opened: _Opened | None = None
         self._rows: list[_Row] = []
         self._marked: set[bytes] = set()
+        self._has_marked_all = False
+        """Whether the marks were set without a look at the separate deletions."""
         self._left_out = Counter[str]()
         """The number of Kubernetes objects that are not listed, by reason."""
         self._changes = Counter[str]()
@@ -171,7 +173,9 @@ class UndeleteScreen(ListScreen[_Row, bool]):
         prefix = self._options.prefix
         file = self._snapshot
         if file is not None:
-            source = OldValueSource(file, f"{sanitize(file.path.name)} (revision {file.at})")
+            source = OldValueSource(
+                file, f"{sanitize(file.path.name)} (revision {file.at})", is_damaged=bool(file.warnings)
+            )
             return _Opened(dated_by_cluster(source, session, prefix), ())
         if self._saved is not None:
             if not is_deleted_keys_file(self._saved):
@@ -301,7 +305,7 @@ class UndeleteScreen(ListScreen[_Row, bool]):
                 applies=lambda row: is_old(row) or bool(self._marked),
                 changes=True,
             ),
-            ListAction("a", "mark all", lambda _: self._toggle(self.shown), changes=True),
+            ListAction("a", "mark all", self._mark_all, changes=True),
             ListAction("v", "diff", self._show_diff),
             ListAction("d", "mark this deletion", self._mark_deletion, applies=is_old, changes=True),
         )
@@ -315,12 +319,17 @@ class UndeleteScreen(ListScreen[_Row, bool]):
         self._toggle([row])
         self.action_go("down")
 
+    def _mark_all(self, _row: _Row) -> None:
+        self._toggle(self.shown)
+        self._has_marked_all = bool(self._marked)
+
     def _mark_deletion(self, row: _Row) -> None:
         """Toggle the marks of the listed keys that were deleted together with this one."""
         self._toggle([other for other in self.shown if other.deletion.group == row.deletion.group])
 
     def _toggle(self, rows: Sequence[_Row]) -> None:
         keys = {row.key for row in rows if row.size_before is not None}
+        self._has_marked_all = False
         self._marked = self._marked - keys if keys <= self._marked else self._marked | keys
         self.redraw()
 
@@ -366,7 +375,8 @@ class UndeleteScreen(ListScreen[_Row, bool]):
         if opened is None:
             return
         marked = {row.key: row.revision for row in self._rows if row.key in keys}
-        options = replace(self._options, marked=marked, changed=True, short_lived=True)
+        is_chosen = not (self._has_marked_all and self._marked) or self._moment != LAST
+        options = replace(self._options, marked=marked, changed=True, short_lived=True, is_chosen=is_chosen)
 
         def make() -> Plan:
             request = session.changes.request()

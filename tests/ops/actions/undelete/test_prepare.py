@@ -7,6 +7,7 @@ import pytest
 
 from etcdtui import paths
 from etcdtui.errors import AlreadyDone, GuardRefused
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.actions.undelete.chosen import ChosenKeys
 from etcdtui.ops.actions.undelete.plan import discard, prepare
 from etcdtui.ops.actions.undelete.scope import UndeleteFilter
@@ -48,6 +49,37 @@ def test_values_are_kept_while_the_plan_can_be_resumed(tmp_path):
 def test_risks_are_at_the_top_of_the_review(tmp_path):
     plan = planned(PlanStore(tmp_path), Store(), Store({SHOP: stored(), JOB: stored("Job")}), b"/")
     assert plan.consequences[0] == "RISK: Jobs that will run again: jobs shop/migrate"
+
+
+def risks_of(tmp_path, store, source=None, **options):
+    request = Request(simple(3), PlanningProvider(), plan_id="p3")
+    selected = UndeleteFilter(b"/", **options)
+    plan = prepare(request, PlanStore(tmp_path), source or store.history(), store, selected)[0]
+    discard("p3", PlanStore(tmp_path))
+    return [note.risk for note in plan.notes if note.risk]
+
+
+def test_namespace_selects_one_deletion_only_if_it_was_deleted(tmp_path):
+    old = "/registry/configmaps/shop/old"
+    store = Store({SHOP: stored("Namespace"), old: stored(), WEB: stored()})
+    store.delete(old)
+    store.delete(WEB)
+    assert risks_of(tmp_path, store, namespaces=("shop",)) == [Risk.UNINTENDED_KEYS]
+    assert risks_of(tmp_path, store, only=("old",)) == risks_of(tmp_path, store, is_chosen=True) == []
+
+    store.put(WEB, stored())
+    store.put(SHOP, stored("Namespace", terminating=True))
+    store.delete(WEB)
+    store.delete(SHOP)
+    assert risks_of(tmp_path, store, namespaces=("shop",)) == []
+
+
+def test_bootstrap_key_of_k3s_is_restored_only_if_there_is_no_other(tmp_path):
+    store = Store({"/bootstrap/old": b"1"})
+    store.delete("/bootstrap/old")
+    assert risks_of(tmp_path, store) == []
+    store.put("/bootstrap/new", b"2")
+    assert risks_of(tmp_path, store) == [Risk.LATER_CHANGE]
 
 
 @pytest.mark.parametrize(
