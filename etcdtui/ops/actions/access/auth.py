@@ -1,7 +1,7 @@
 """Creates users and roles; enables and disables authentication."""
 
 import contextlib
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 
 from etcdtui.debug_log import suppress
@@ -19,11 +19,12 @@ from etcdtui.etcd.access import Credentials
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.errors import is_transient
 from etcdtui.etcd.values import Permission, prefix_range
-from etcdtui.model.notes import StepResult
+from etcdtui.model.notes import Note, StepResult, harm
 from etcdtui.model.state.client_access import ROOT as ROOT
 from etcdtui.model.state.client_access import ApiClient, can_log_in
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.actions.access.permissions import AccessChange, client_at_risk
 from etcdtui.ops.arguments.access import CanChangeUsers, CreateRoot, CreateUser, DisableAuth, EnableAuth
 from etcdtui.ops.arguments.cluster import ClusterHealthy
@@ -36,7 +37,7 @@ from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.clients import lockout
 from etcdtui.ops.shared.maintenance.executors import voter
 from etcdtui.providers.base import Provider
-from etcdtui.suggestions import Command
+from etcdtui.suggestions import Command, Option
 
 ACCESS = ("readwrite", "read", "write")
 SETTLE_TIMEOUT = 60.0
@@ -191,7 +192,8 @@ def plan_auth_enable(request: Request) -> Plan:
         steps.append(_first_user(request, name))
     steps.append(enable_step(secret_id))
     plain = any(row.endpoint.startswith("http://") for row in request.state.rows)
-    consequences = (
+    consequences: tuple[Note | str, ...] = (
+        *_unlimited_user(options),
         "clients without credentials will be rejected",
         *(["without TLS, passwords cross the network as plain text"] if plain else []),
         "this console logs in as root; set the user in the profile for the next launch",
@@ -200,6 +202,12 @@ def plan_auth_enable(request: Request) -> Plan:
     title = f"enable {what}"
     closing = f"Enabled {what}"
     return make_plan(request, AUTH_ENABLE.id, title, tuple(steps), consequences, (), closing=closing)
+
+
+def _unlimited_user(options: AuthOptions) -> Iterator[Note]:
+    if options.new_user and not options.prefix:
+        text = f"{sanitize(options.new_user)} would get {options.access} access to all keys"
+        yield harm(Risk.OPEN_ACCESS, f"{text}; limit it with {Option('prefix')}")
 
 
 def check_auth_admits_clients(facts: Facts) -> Answers:
@@ -302,8 +310,8 @@ class AuthOptions(Options):
     prefix = option(
         "Key prefix",
         Kind.TEXT,
-        "such as /app/; empty for all keys",
-        flag_help="limit --new-user to the keys with this prefix, such as /app/ (default: all keys)",
+        "of the additional user, such as /app/",
+        flag_help="limit --new-user to the keys with this prefix, such as /app/. All keys need a waiver",
     )
 
 

@@ -62,6 +62,8 @@ def test_enable_and_disable_authentication(cluster: EtcdCluster, tmp_path: Path,
             "access": "read",
             "prefix": "/app/",
         }
+        unlimited = do(session, "auth-enable", **GIVEN, **{**further, "prefix": ""})
+        assert unlimited.outcome is Outcome.REFUSED and "access to all keys" in unlimited.message
         # Users left by an interrupted run are reused. A user who has other roles is not modified.
         cluster.etcdctl("user", "add", "root:half made", version=version)
         cluster.etcdctl("user", "add", "app:half made", version=version)
