@@ -19,7 +19,6 @@ from etcdtui.cli.target import (
     settings_for,
     terminal_prompter,
 )
-from etcdtui.cli.variable_target import require_one_cluster
 from etcdtui.config.profiles import Config, Profile, UiSettings
 from etcdtui.config.record_names import take_announcement
 from etcdtui.debug_log import log_error, suppress
@@ -32,6 +31,7 @@ from etcdtui.providers.base import Provider
 from etcdtui.providers.factory import connect_and_import, create_provider, open_provider
 from etcdtui.runtime import lost_terminal
 from etcdtui.runtime.session import Session
+lazy from etcdtui.cli.variable_target import require_one_cluster
 lazy from etcdtui.runtime.keys.revisions import NothingAnswers
 
 CONNECT_TIMEOUT = 20.0
