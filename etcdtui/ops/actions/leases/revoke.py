@@ -222,7 +222,11 @@ def _complete_file(api: EtcdReader, args: RevokeLease) -> list[Note]:
             late = later_writes(api, args.lease, saved_at, now) if now > saved_at + 1 else {}
         except EtcdtuiError as error:
             text = "a key that was written just before the revoke would be missing from the saved keys"
-            return [warning(f"{text}, because the history cannot be read: {error.message}")]
+            return [
+                warning(
+                    f"{text}, because the history cannot be read: {error.message}", topic=Topic.INCOMPLETE
+                )
+            ]
         unseen = [key for key in sorted(late) if file.get(key) is None]
         names = join_names([_name(key) for key in unseen[:MAX_NAMED_KEYS]], MAX_NAMED_KEYS, len(unseen))
         notes = [warning(f"attached at the last moment, and deleted too: {names}")] if unseen else []
