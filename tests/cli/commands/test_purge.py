@@ -276,6 +276,17 @@ def test_saved_keys_are_encrypted_for_the_recipient(api, run, cli, cluster, tmp_
     assert stored(api) == before
 
 
+@pytest.mark.slow
+def test_forgotten_purge_leaves_no_plain_text(api, run, cli, cluster):
+    recipient = str(pyrage.x25519.Identity.generate().to_public())
+    profile = {"kind": "endpoints", "endpoints": cluster.urls, "snapshots": {"recipient": recipient}}
+    cli.config(json.dumps({"profiles": {"prod": profile}}))
+    flood(api)
+    interrupt_after_one_batch(cli, "/jobs/")
+    assert run("forget prod").returncode == 0
+    assert [file.suffix for file in saved_files(cli)] == [".age"]
+
+
 def test_bare_age_is_spelled_out(api, run):
     put_all(api, {"/registry/secrets/ci/a": secret("a")})
     for decision in ("--dry-run", "--yes"):

@@ -390,6 +390,23 @@ async def test_undelete_restores_only_the_marked_keys(
         await shows(app, pilot, "/app/", "/registry/", "7 keys")
 
 
+async def test_undelete_refuses_all_keys_of_several_deletions(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+) -> None:
+    api.compact(api.status(20).revision, 20)
+    for key in (b"/app/config", b"/app/sub/a"):
+        api.delete(key, 20)
+    async with browser(cluster, tmp_path, keys=4) as (app, pilot):
+        await pilot.press("u")
+        await shows(app, pilot, "2 deleted")
+        await pilot.press("a", "enter")
+        await shows(app, pilot, "the keys are from 2 separate deletions")
+        await pilot.press("escape")
+        await shows(app, pilot, "Deleted keys")
+        await pilot.press("space", "enter")
+        await shows(app, pilot, "bring back 1 key", "y: run")
+
+
 @pytest.mark.slow
 async def test_space_usage_writer_and_watch_screens_show_data(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
