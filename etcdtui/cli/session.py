@@ -31,6 +31,7 @@ from etcdtui.providers.base import Provider
 from etcdtui.providers.factory import connect_and_import, create_provider, open_provider
 from etcdtui.runtime import lost_terminal
 from etcdtui.runtime.session import Session
+lazy from etcdtui.cli.variable_target import require_one_cluster
 lazy from etcdtui.runtime.keys.revisions import NothingAnswers
 
 CONNECT_TIMEOUT = 20.0
@@ -82,6 +83,8 @@ def opened(
             session = stack.enter_context(
                 run(open_provider(other, ask=ask, prompter=terminal_prompter()), other)
             )
+        if not session.read_only and args.command != "plans":
+            require_one_cluster(args, config, profile, session)
         yield session
 
 
