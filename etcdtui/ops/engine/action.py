@@ -51,6 +51,8 @@ class Request:
     """Reads key ranges without overloading etcd. Set whenever `reader` is."""
     leaving: frozenset[int] = frozenset()
     """If an interrupted plan is planned again: the IDs of the members that it was to remove."""
+    reviewed: tuple[Step, ...] = ()
+    """If a saved or interrupted plan is planned again: its steps. The new plan must not delete more."""
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "provider", adapt(self.provider))

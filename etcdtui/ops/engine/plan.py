@@ -340,35 +340,34 @@ class Plan:
     def to_json(self) -> dict[str, Any]:
         values = asdict(self)
         del values["is_ad_hoc"]
-        return {**values, "refusals": msgspec.to_builtins(list(map(_StoredRefusal.of, self.refusals)))}
+        return {**values, "refusals": [_stored_refusal(refusal) for refusal in self.refusals]}
 
     @classmethod
     def from_json(cls, data: Mapping[str, Any]) -> Plan:
         """Return a plan from untrusted JSON in the current format. Raises ValueError."""
         stored = msgspec.convert(data, dict[str, Any])
-        refusals = msgspec.convert(stored.get("refusals", ()), list[_StoredRefusal])
+        refusals = msgspec.convert(stored.get("refusals", ()), list[dict[str, Any]])
 
         plan = msgspec.convert({**stored, "refusals": ()}, cls)
         msgspec.convert({"options": plan.options}, dict[str, dict[str, str | int | float | bool]])
-        return replace(plan, refusals=tuple(refusal.loaded() for refusal in refusals))
+        return replace(plan, refusals=tuple(map(_loaded_refusal, refusals)))
 
 
-class _StoredRefusal(msgspec.Struct):
-    check: str
-    reason: str
-    overridable: bool = False
-    loses_data: bool = False
-    final: bool = False
+def _stored_refusal(refusal: Refusal) -> dict[str, Any]:
+    return {
+        "check": refusal.check.name,
+        "reason": refusal.reason,
+        "overridable": refusal.overridable,
+        "loses_data": refusal.loses_data,
+        "final": refusal.lift is Lift.NEW_PLAN,
+    }
 
-    @classmethod
-    def of(cls, refusal: Refusal) -> _StoredRefusal:
-        is_final = refusal.lift is Lift.NEW_PLAN
-        return cls(refusal.check.name, refusal.reason, refusal.overridable, refusal.loses_data, is_final)
 
-    def loaded(self) -> Refusal:
-        lifts = {Lift.DATA_LOSS: self.loses_data, Lift.WAIVER: self.overridable, Lift.NEW_PLAN: self.final}
-        lift = next((lift for lift, applies in lifts.items() if applies), Lift.REPAIR)
-        return Refusal(self.reason, lift, check=Check(self.check))
+def _loaded_refusal(stored: Mapping[str, Any]) -> Refusal:
+    lifts = {"loses_data": Lift.DATA_LOSS, "overridable": Lift.WAIVER, "final": Lift.NEW_PLAN}
+    lift = next((lift for key, lift in lifts.items() if stored.get(key)), Lift.REPAIR)
+    check, reason = msgspec.convert((stored.get("check"), stored.get("reason")), tuple[str, str])
+    return Refusal(reason, lift, check=Check(check))
 
 
 def _lines(note: Note) -> tuple[str, ...]:

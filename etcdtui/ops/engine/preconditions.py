@@ -228,7 +228,7 @@ def _refuse_harm(answer: Answer | Note) -> Answer | Note:
 
 def check_harms(facts: Facts) -> Answers:
     """Refuse each harm that a planner has noted."""
-    return (note for note in facts.plan.notes if note.risk is not None)
+    yield from (note for note in facts.plan.notes if note.risk is not None)
 
 
 def _ask_live(table: Table, facts: Facts) -> list[Answer]:

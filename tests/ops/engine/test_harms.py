@@ -8,17 +8,24 @@ import pytest
 
 from etcdtui.model.notes import effect, harm, warning
 from etcdtui.model.waivers import Risk
+from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.answers import Pass, refusals_in
 from etcdtui.ops.engine.consent import Consent
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.engine.preconditions import Precondition, RunningChecks, current_answers, review
 from etcdtui.ops.engine.review import summary, warnings_of
 from etcdtui.ops.preconditions import PRECONDITIONS
-from tests.ops.engine.interrupted import UP
-from tests.ops.engine.test_preconditions import PLAN, facts
+from tests.ops.engine.interrupted import UP, left, node
+from tests.ops.reviews import facts_of
+from tests.ops.worlds import PlanningProvider
 
+PLAN = left("-", node("stop", 1)).entry.plan
 OPEN = harm(Risk.OPEN_ACCESS, "authentication would be off")
 LOSS = harm(Risk.DATA_LOSS, "n1 has newer writes")
+
+
+def facts(plan=PLAN, state=UP):
+    return facts_of(plan, Request(state, PlanningProvider()))
 
 
 def refusals(*notes):
