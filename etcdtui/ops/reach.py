@@ -7,8 +7,10 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import CannotPlan, ManagedElsewhere
 from etcdtui.etcd.storage.database import DAMAGED, read_file
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node
-from etcdtui.model.notes import unchecked, warning
+from etcdtui.model.notes import Note, effect, harm, unchecked
 from etcdtui.model.text import name_list, sanitize
+from etcdtui.model.waivers import Risk
+from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import OnlyControlPlane
 from etcdtui.ops.arguments.purposes import Purpose, purpose_of
 from etcdtui.ops.arguments.recovery import CheckSnapshot
@@ -19,9 +21,12 @@ from etcdtui.ops.engine.preconditions import Facts, review
 from etcdtui.ops.preconditions import all_preconditions
 from etcdtui.ops.registry import find_action
 from etcdtui.ops.shared.distributions.review import with_distribution
+from etcdtui.ops.shared.recovery.steps import count_members
 from etcdtui.ops.shared.statefulset.lost_pods import LostOption, with_lost_pods
 from etcdtui.providers.base import Provider
 from etcdtui.providers.operation import for_review
+
+Peers = tuple[tuple[int, tuple[str, ...]], ...]
 
 
 def plan_within_reach(action: Action, request: Request) -> Plan:
@@ -90,6 +95,12 @@ def _with_unread_records(plan: Plan, state: ClusterState) -> Plan:
 
     names = list(unread)
     note = unchecked(f"whether an operation is unfinished on {name_list(names)}", unread[names[0]].reason)
+    # One record would be enough. A restore replaces the data anyway.
+    is_from_nodes = plan.has(Trait.FOUNDS) and not plan.pursues(Purpose.FROM_SNAPSHOT)
+    is_all_unread = all(node.unreachable or node.name in unread for node in state.nodes)
+    if is_from_nodes and is_all_unread and not plan.mode.continues:
+        text = f"{note.text}; its archives may have the newest data, so use an account that can read it"
+        note = harm(Risk.DATA_LOSS, text)
     return replace(plan, notes=(*plan.notes, note))
 
 
@@ -111,23 +122,31 @@ def _plan(action: Action, request: Request) -> Plan:
         provider.host_access.require_hosts(state, name, unless_lost=Purpose.FROM_SURVIVOR in purpose)
 
     plan = action.plan(request)
+    former: Peers = ()
     for snapshot in all_args(plan.steps, CheckSnapshot):
-        provider.host_access.require_hosts(
-            state, name, former=_peer_urls_in(Path(snapshot.copy_of or snapshot.path))
-        )
+        former = _peers_in(Path(snapshot.copy_of or snapshot.path))
+        provider.host_access.require_hosts(state, name, former=[urls for _, urls in former])
     if Purpose.FROM_SNAPSHOT in purpose and len(provider.host_access.hosts()) == 1:
-        # A member that has lost its data knows no others, and the snapshot may be older than they are.
-        text = "no other member was found. If there are others, add --ssh, or the cluster is split"
-        plan = replace(plan, notes=(*plan.notes, warning(text)))
+        plan = replace(plan, notes=(*plan.notes, _only_host_note(count_members(former))))
         if endpoint := provider.host_access.shared_api_endpoint():
             plan = replace(plan, steps=with_guard(plan.steps, OnlyControlPlane(endpoint)))
     return plan
 
 
-def _peer_urls_in(snapshot: Path) -> list[tuple[str, ...]]:
+def _only_host_note(listed: int) -> Note:
+    """A member that has lost its data knows no others, so only the snapshot shows that it was alone."""
+    if listed == 1:
+        return effect("no other member was found, and the snapshot lists none")
+
+    snapshot = f"the snapshot lists {listed}" if listed else "the members in the snapshot are unknown"
+    text = f"no other member was found, but {snapshot}, so the cluster could be split"
+    return harm(Risk.SECOND_CLUSTER, f"{text}: add --ssh with their hosts")
+
+
+def _peers_in(snapshot: Path) -> Peers:
     with suppress(OSError, *DAMAGED):
-        return [urls for _, urls in read_file(snapshot).peers]
-    return []
+        return read_file(snapshot).peers
+    return ()
 
 
 def require_nodes(plan: Plan, provider: Provider, state: ClusterState) -> None:

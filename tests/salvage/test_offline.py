@@ -95,7 +95,12 @@ def test_partial_result_says_so_and_recommends_a_better_backup(samples, cli, tmp
     snapshots.origin_file(backup).write_text(json.dumps(origin | figures))
 
     (data_dir / "member/snap/db").unlink()
-    result = cli("salvage", str(data_dir), "--to", str(tmp_path / "partial.db"))
+    command = ("salvage", str(data_dir), "--to", str(tmp_path / "partial.db"))
+    refused = cli(*command)
+    assert refused.returncode == 3 and "has lost its authentication" in refused.stderr
+    assert not (tmp_path / "partial.db").exists()
+
+    result = cli(*command, "--waive", "access-kept")
     assert result.returncode == 1
     assert result.stdout.startswith("may be incomplete: ")
     assert "deleted keys may be back" in result.stdout

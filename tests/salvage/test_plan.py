@@ -55,6 +55,7 @@ def test_only_member_is_salvaged_and_its_data_is_archived(tmp_path, version):
         assert plan.title.endswith(" from n1 (complete)")
         result = session.execute(plan)
         done(result)
+        assert not Path(plan.steps[0].args["path"]).exists(), "the plain snapshot is deleted"
         assert "the files of n1 have not changed" in [step.text for step in result.step_results]
         assert etcdctl(provider, "get", "color", "--print-value-only").strip() == "red"
         assert session.fresh(3).answers[0].revision > REVISION_BUMP
@@ -112,6 +113,9 @@ def test_newest_wal_continues_the_intact_database_of_a_stale_member(tmp_path):
         done(do(session, "stop-all", override="demo"))
         for name in ("n2", "n3"):
             database_of(provider, name).unlink()
+        holes = session.verdicts(prepare(session, "salvage", "n2", {"only": True}))
+        assert any(verdict.loses_data and "may be incomplete" in verdict.reason for verdict in holes)
+
         plan = prepare(session, "salvage", "n2")
         assert "the database is from n1" in str(plan.consequences)
         done(session.execute(plan))

@@ -14,9 +14,10 @@ from etcdtui.cli.output.results import Output, print_outcome
 from etcdtui.cli.parsing.action_arguments import options
 from etcdtui.cli.planning import prepared
 from etcdtui.cli.session import opened
-from etcdtui.errors import UsageError
+from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.notes import Note, NoteKind
 from etcdtui.model.text import sanitize
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.actions.recovery import salvage_file
 from etcdtui.ops.shared.recovery.member_files import find_files, work_directory
 from etcdtui.user_files import user_path
@@ -68,6 +69,8 @@ def _write_snapshot(args: argparse.Namespace) -> int:
     with work_directory(path.parent) as work:
         rescued = salvage_file.salvage_files(source, work / "rescued.db", wal_dir)
         if not args.dry_run:
+            if rescued.lost_authentication and Risk.OPEN_ACCESS not in (args.waive or ()):
+                raise GuardRefused(salvage_file.OPENED, f"to write it anyway, add --waive {Risk.OPEN_ACCESS}")
             salvage_file.save_snapshot(work / "rescued.db", path)
     lines = [
         _line(note) for note in (*salvage_file.describe(rescued), *salvage_file.compare_with_backup(rescued))
@@ -75,7 +78,7 @@ def _write_snapshot(args: argparse.Namespace) -> int:
     message = "nothing was written" if args.dry_run else f"wrote {path}"
     if args.output == "json":
         details = {**asdict(rescued), "cluster_id": f"{rescued.cluster_id:x}", "report": lines}
-        del details["position"]
+        del details["position"], details["open_ends"], details["lost_authentication"]
         outcome = "planned" if args.dry_run else "done"
         print_outcome(outcome, f"{message} ({rescued.verdict})", file=str(path), **details)
     else:

@@ -16,6 +16,7 @@ from enum import StrEnum
 from pathlib import Path
 from typing import NamedTuple
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NodeError, UsageError
 from etcdtui.etcd.salvage.auth import ROLES, ROOT, USERS, Auth
 from etcdtui.etcd.salvage.compare import Match, compare
@@ -26,6 +27,7 @@ from etcdtui.etcd.salvage.position import LogPosition
 from etcdtui.etcd.salvage.read_database import END, DatabaseDamage, load_changes, load_database
 from etcdtui.etcd.salvage.read_wal import Wal
 from etcdtui.etcd.salvage.replay import INVALID_READ, Replay, may_depend_on_version
+from etcdtui.etcd.salvage.requests import INVALID, parse_request
 from etcdtui.etcd.salvage.scratch import FindEtcd, ScratchEtcd, apply_entries, database_in
 from etcdtui.etcd.salvage.store import BUCKETS, SalvageStore
 from etcdtui.etcd.salvage.v2 import V2Data, recover_v2
@@ -36,6 +38,10 @@ from etcdtui.model.text import plural, sanitize
 from etcdtui.model.wire import encode
 
 _MAX_GROUPS = 1000
+_LOGIN_SEARCH = 1000
+"""The number of entries at the end of the WAL that are searched for a user."""
+_USER_NAME, _AUTH_REVISION = 2, 3
+"""Fields of a request's header."""
 _STATE_BUCKETS = {b"lease": "leases", b"auth": "authentication settings", USERS: "users", ROLES: "roles"}
 _WHOLE_WAL = "the WAL from its first entry"
 _EFFECT = "keys may be missing, values may be old, and deleted keys may be back"
@@ -84,18 +90,26 @@ class Rescued:
     position: LogPosition
     v2_keys: tuple[str, ...]
     """The keys of the v2 API, which the database cannot hold."""
+    open_ends: tuple[str, ...] = ()
+    """The `losses` that only say that there may have been later writes."""
+    lost_authentication: bool = False
+    """Whether damage has turned authentication off."""
+
+    @property
+    def known_losses(self) -> tuple[str, ...]:
+        """The `losses` for which the files have evidence."""
+        return tuple(loss for loss in self.losses if loss not in self.open_ends)
 
     def with_loss(self, loss: str) -> Rescued:
         """Return the result with another loss, which is reported first."""
         return replace(self, verdict=Completeness.INCOMPLETE, losses=(loss, *self.losses))
 
 
-def rescue(files: MemberFiles, output: Path, find_etcd: FindEtcd, *, bump: int = 0) -> Rescued:
+def rescue(files: MemberFiles, output: Path, find_etcd: FindEtcd) -> Rescued:
     """Write a new database with everything that can be saved. The input files are only read.
 
     Args:
         output: a file in a private directory, which is also used for temporary files.
-        bump: the number of revisions to skip in the output; see `SalvageStore.bump_revision`.
 
     Raises UsageError if etcd is using the files, or NodeError if nothing can be saved.
     """
@@ -115,8 +129,6 @@ def rescue(files: MemberFiles, output: Path, find_etcd: FindEtcd, *, bump: int =
         job = _Rescue(stack, work, database, wal, find_etcd)
         search = search_snapshots(files.raft_snapshots)
         rescued = job.run(recover_v2(search, wal, find_etcd, work), search.snapshot)
-        if bump:
-            job.store.bump_revision(bump)
         job.store.write(output)
         return rescued
 
@@ -163,6 +175,8 @@ class _Rescue:
         self.suspicions: list[str] = []
         """Like `holes`, but no revision is known to be missing, so the WAL is replayed unchanged."""
         self.losses: list[str] = []
+        self.open_ends: list[str] = []
+        self.lost_authentication = False
         self.doubts: set[str] = set()
         self.is_proven = False
         """Whether the keys are the result of a WAL that begins at index 1."""
@@ -221,9 +235,9 @@ class _Rescue:
             text = "the cluster had several members: another one may have had newer writes"
             if pending := sum(1 for _ in wal.writes(max(wal.committed, self.applied), wal.last)):
                 text += f", and may never have committed the last {plural(pending, 'write')} of this one"
-            self.losses.append(text)
+            self.open_ends.append(text)
         elif not is_known and not wal.reach(0):
-            self.losses.append("the members are unknown: another one may have had newer writes")
+            self.open_ends.append("the members are unknown: another one may have had newer writes")
 
     def _rebuild(self) -> None:
         """If the WAL begins at index 1, use it to verify the database, or to replace a damaged one."""
@@ -368,6 +382,22 @@ class _Rescue:
         if auth.enabled and not auth.is_root(ROOT):
             auth.set_enabled(False)
             self.losses.append("the user root is lost, so authentication is turned off")
+            self.lost_authentication = True
+        elif not auth.enabled and b"auth" in self.damage.buckets and self._has_trace_of_login():
+            self.losses.append("the authentication settings are lost, so authentication is turned off")
+            self.lost_authentication = True
+
+    def _has_trace_of_login(self) -> bool:
+        """Return whether a user is stored, or has sent one of the last requests."""
+        if self.store.count(USERS):
+            return True
+        for _, entry in self.wal.writes(max(0, self.wal.last - _LOGIN_SEARCH), self.wal.last):
+            with suppress(*INVALID):
+                _, _, header = parse_request(entry)
+                # A client certificate gives a request a name, but no revision, without authentication too.
+                if header.get(_USER_NAME) and header.get(_AUTH_REVISION, 0) > 1:
+                    return True
+        return False
 
     # -- the report ------------------------------------------------------------------------
 
@@ -380,9 +410,12 @@ class _Rescue:
             f"etcd versions differ in whether they apply {doubt}: {_EFFECT}" for doubt in sorted(self.doubts)
         )
         holes = (*self.holes, *self.suspicions)
+        if self.damage.no_meta_page and not self.holes and not self.is_proven:
+            self.losses.append("without a meta page, parts of the database may be from different times")
         if self.damage.flaws and not self.damage.holes:
             holes += (f"the database has inconsistent pages or records, and no checksums: {_EFFECT}",)
-        losses = (*holes, *doubts, *self._describe_end(), *self.losses)
+        open_ends = (*self._describe_end(), *self.open_ends)
+        losses = (*holes, *doubts, *open_ends, *self.losses)
         if v2 and v2.problem and not v2.keys:
             losses += (f"v2 keys may be lost: {v2.problem}",)
         if losses and not groups and not (v2 and (v2.keys or v2.store)):
@@ -394,11 +427,13 @@ class _Rescue:
         source += f"; the WAL was replayed by {self.replayer}" if self.replayer else ""
         removed = (member.decode(errors="replace") for member, _ in store.items(b"members_removed"))
         position = wal.position(store.number(b"meta", b"term"), store.applied, removed)
+        is_on = Auth(store).enabled
+        is_opened = self.lost_authentication and not is_on
         return Rescued(
             Completeness.INCOMPLETE if losses else proven, source, tuple(self.findings), losses,
             holes, store.revision, groups.total(), dict(groups.most_common()),
-            store.count(b"lease"), store.count(USERS), store.count(ROLES), Auth(store).enabled,
-            wal.cluster_id, position, v2.keys if v2 else (),
+            store.count(b"lease"), store.count(USERS), store.count(ROLES), is_on,
+            wal.cluster_id, position, v2.keys if v2 else (), open_ends, is_opened,
         )  # fmt: skip
 
     def _groups(self) -> Counter[str]:
@@ -443,5 +478,3 @@ class _Rescue:
             yield f"there is no readable WAL: {effect}"
         elif not self.wal.has_end or self.wal.last < self.applied:
             yield f"the end of the WAL is damaged or may be missing: {effect}"
-        if self.damage.no_meta_page and not self.holes and not self.is_proven:
-            yield "without a meta page, parts of the database may be from different times"

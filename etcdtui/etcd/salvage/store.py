@@ -121,12 +121,6 @@ class SalvageStore:
         """The last revision."""
         return max(self.value("SELECT max(main) FROM records") or 1, self.compacted)
 
-    def bump_revision(self, count: int) -> None:
-        """Skip revisions and mark them as compacted. etcd continues after the compacted revision."""
-        revision = revision_key(self.revision + count)
-        for key in COMPACTION_KEYS:
-            self.put(b"meta", key, revision)
-
     def add_record(
         self, main: int, sub: int, key: bytes, deleted: bool, lease: int, data: bytes
     ) -> int | None:

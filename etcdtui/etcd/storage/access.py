@@ -28,11 +28,16 @@ def read_access(file: File) -> AccessRules:
     state = dict(_items(root, b"auth"))
     records = [b"role" + role for _, role in _items(root, b"authRoles")]
     records += (b"user" + _without_password(user) for _, user in _items(root, b"authUsers"))
-    if any(state.get(b"authEnabled", b"")):
+    if has_authentication(root):
         records.append(b"enabled")
 
     digests = frozenset(hashlib.sha256(record).digest() for record in records)
     return AccessRules(int.from_bytes(state.get(b"authRevision", b"")), digests)
+
+
+def has_authentication(root: Tree) -> bool:
+    """Return whether clients have to log in. Raises one of `DAMAGED`."""
+    return any(dict(_items(root, b"auth")).get(b"authEnabled", b""))
 
 
 def _items(root: Tree, name: bytes) -> Iterator[tuple[bytes, bytes]]:

@@ -177,9 +177,9 @@ class Tree:
 
     def items(self, *, backwards: bool = False) -> Iterator[tuple[bytes, bytes, int]]:
         """Yield key, value and flags in order. Pages are read only as far as they are needed."""
-        yield from self._items(self.inline or self._page(self.root), backwards, set())
+        yield from self._items(self.inline or self.page(self.root), backwards, set())
 
-    def _page(self, number: int) -> bytes:
+    def page(self, number: int) -> bytes:
         at = number * self.page_size
         (overflow,) = struct.unpack("<I", self.file.read(at + 12, 4))
         self.file.require(at + self.page_size * (overflow + 1))
@@ -197,7 +197,7 @@ class Tree:
                 if child in seen:
                     raise ValueError(f"page {child} of the database refers to itself")
                 seen.add(child)
-                yield from self._items(self._page(child), backwards, seen)
+                yield from self._items(self.page(child), backwards, seen)
             elif flags & LEAF:
                 kind, begin, key, value = struct.unpack_from("<IIII", page, at)
                 middle = at + begin + key

@@ -244,7 +244,8 @@ def _append(log: dict[int, _Frame], entry: _Frame) -> None:
 
 def frame_of(kind: int, data: bytes, checksum: int) -> bytes:
     """Return the frame of a record."""
-    record = wire.encode((1, kind), (2, checksum), (3, data))
+    # etcd also writes a checksum of 0, and `RECORD_START` relies on that.
+    record = wire.encode((1, kind)) + (wire.encode((2, checksum)) or b"\x10\x00") + wire.encode((3, data))
     padding = -len(record) % 8
     return struct.pack("<Q", len(record) | (padding and 0x80 | padding) << 56) + record + bytes(padding)
 

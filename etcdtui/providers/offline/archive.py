@@ -15,6 +15,8 @@ from datetime import UTC, datetime
 from typing import Any, NamedTuple
 
 from etcdtui.errors import NodeError
+from etcdtui.etcd.storage.database import BLOCK, DAMAGED, File, Parts, read_database
+from etcdtui.etcd.storage.revision_bump import bump_writes
 from etcdtui.model.leftovers import NOTE_FILE
 from etcdtui.model.notes import StepResult, warning
 from etcdtui.model.state.membership import initial_cluster_flag, restore_flags
@@ -85,6 +87,17 @@ _DELETE_PART = Script(
 )
 # A file that is named after the token marks a complete restore. It contains the name of the tool.
 _MARK = Script(DATA, 'synced -f -- "$other"; echo "$4" >"$other/$3"')
+_SIZE = Script('stat -c %s -- "$1"', needs="stat")
+_READ_AS_HEX = Script(
+    f'dd if="$1" bs={BLOCK} skip="$2" count="$3" 2>/dev/null | od -An -v -tx1', needs="dd", optional="od"
+)
+WRITE_PAGES = Script(
+    """
+# shellcheck disable=SC2086
+head -c "$4" | ${as:-} dd of="$1" bs="$2" seek="$3" conv=notrunc""",
+    needs="dd head",
+)
+"""Writes its input into a file. Arguments: the file, the page size, the first page, the input's length."""
 
 
 def archiving(after: str = "") -> Script:
@@ -405,6 +418,25 @@ class NodeData(ABC):
             return []
         return ["--bump-revision", str(bump), "--mark-compacted"]
 
+    def bump_database(self, directory: str, bump: int, write: Script = WRITE_PAGES) -> None:
+        """Do the work of `bump_flags` for an older tool, in the data that it has restored to `directory`."""
+        path = f"{directory}/member/snap/db"
+
+        def read(parts: Parts) -> list[bytes]:
+            commands = (script(_READ_AS_HEX, path, str(first), str(count)) for first, count in parts)
+            return [bytes.fromhex(self.run(command).out) for command in commands]
+
+        def database() -> File:
+            return File(read, path, int(self.run(script(_SIZE, path)).out))
+
+        try:
+            for page, page_size, content in bump_writes(database(), bump):
+                self.run(script(write, path, str(page_size), str(page), str(len(content))), stdin=content)
+            if read_database(database()).compacted < bump:
+                raise ValueError("the change was not written")
+        except DAMAGED as error:
+            raise self._error(f"the revision of {path} cannot be raised: {error}") from None
+
     def usage_of(self, tool: str) -> str:
         usage = self.call_tool(self.tool_command(tool, "--help"), COMMAND_TIMEOUT)
         return usage.out + usage.err
@@ -423,7 +455,7 @@ class NodeData(ABC):
 
     def _describe_staging(self, restore: Restore) -> str:
         """Return the summary of `plan_stage_restore` if the tool is not known yet."""
-        bump = f", with --bump-revision {restore.bump} if it has that flag" if restore.bump else ""
+        bump = f", and raise the revision by {restore.bump}" if restore.bump else ""
         return f"restore {restore.snapshot} into {self.part} with etcdutl or etcdctl{bump}"
 
     def _staging(self, restore: Restore) -> _Staging:
@@ -448,6 +480,9 @@ class NodeData(ABC):
                 self.delete_part(self.part)
                 raise self._error(f"{posixpath.basename(tool.path)}: {_reason(output)}")
 
+            if restore.bump and not bump:
+                self.bump_database(self.part, restore.bump)
+
             # This flushes the whole file system, so the upload is deleted first.
             self.run(mark, timeout=timeout)
 
@@ -456,6 +491,8 @@ class NodeData(ABC):
             return f"{self.node}: the restored data is ready"
 
         summary = f"restore {restore.snapshot} into {self.part} with {' '.join((tool.path, *bump))}"
+        if restore.bump and not bump:
+            summary += f", and raise the revision in its database by {restore.bump}"
         return _Staging(summary, perform, (delete, argv, mark))
 
     def plan_unstage_restore(self) -> Operation:

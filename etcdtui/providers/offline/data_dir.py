@@ -19,6 +19,7 @@ from typing import NamedTuple, Protocol
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, file_errors, os_errors
+from etcdtui.etcd.storage.access import has_authentication
 from etcdtui.etcd.storage.database import (
     BLOCK,
     DAMAGED,
@@ -117,6 +118,7 @@ class StoredData:
     """See `DataFiles.clock_offset`."""
     is_wal_damaged: bool = False
     """Whether damage hides the entries after `raft_index`. Only the end of the WAL is examined."""
+    has_authentication: bool = False
 
     @property
     def latest_revision(self) -> int:
@@ -328,6 +330,7 @@ def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> Stored
         stored = _open(files, DATABASE, size)
         database = read_database(stored)
         absent = _absent_members(stored)
+        needs_login = has_authentication(read_root(stored)[0])
         is_database = False
 
         if wal_members and raft_index > database.applied:
@@ -370,6 +373,7 @@ def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> Stored
         absent=absent,
         clock_offset=files.clock_offset,
         is_wal_damaged=is_wal_damaged,
+        has_authentication=needs_login,
     )
 
 

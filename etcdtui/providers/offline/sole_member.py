@@ -11,14 +11,24 @@ from dataclasses import dataclass, replace
 
 from etcdtui.errors import NodeError
 from etcdtui.etcd.exit_reason import exit_reason
+from etcdtui.etcd.salvage.scratch import absent_url, adopting_wal
 from etcdtui.etcd.storage.wal import CommitRecord
+from etcdtui.model.cluster import Member
 from etcdtui.model.releases.versions import force_new_cluster_is_safe, parse_version
 from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.temporary import Place, temporary_flags
 from etcdtui.model.state.membership import cluster_id, member_id, restore_flags
 from etcdtui.model.state.space import time_for
 from etcdtui.model.text import sanitize
-from etcdtui.providers.offline.archive import MOVE, PART, UNDOABLE_ARCHIVE, Archive, NodeData
+from etcdtui.providers.offline.archive import (
+    DATA,
+    MOVE,
+    PART,
+    UNDOABLE_ARCHIVE,
+    WRITE_PAGES,
+    Archive,
+    NodeData,
+)
 from etcdtui.providers.offline.data_dir import DataFiles, StoredData, inspect_survivor
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.preludes import BECOME, IN_USE, LIKE
@@ -49,7 +59,7 @@ class SoleMember:
     """The method for turning a member's data into a single-member cluster."""
 
     tool: str = ""
-    """The binary that restores the database; empty if the WAL is kept instead."""
+    """The binary that restores the database; empty if the WAL is kept, which rules out a revision bump."""
     flags: tuple[str, ...] = ()
     """The flags for ``snapshot restore``."""
     token: str = ""
@@ -64,6 +74,8 @@ class SoleMember:
     """The record to append to the WAL, so that etcd also applies the entries after its commit index."""
     size: int = 0
     """The size of the database in bytes."""
+    log: bytes = b""
+    """A WAL that replaces the one from `tool`, so that the IDs are kept; see `adopting_wal`."""
 
     @property
     def timeout(self) -> float:
@@ -84,38 +96,39 @@ def choose(
     Raises NodeError if this etcd version would lose writes and there is no tool or space to avoid that.
     """
     release = parse_version(means.version)
-    # Never keep a WAL that is behind the database: before 3.5.36, 3.6.17 and 3.7.4, the member would never
-    # start again.
-    can_keep_wal = release is not None and force_new_cluster_is_safe(release) and not held.ahead
-    founders = _original_members(name, held, token)
-    prefers_restore = bool(founders) or not can_keep_wal
-    needed_copies = 2 if can_keep_wal else 1
+    is_safe = release is not None and force_new_cluster_is_safe(release)
 
-    if means.tool and means.copies >= needed_copies and prefers_restore:
-        peer_urls = next((",".join(urls) for member, urls in held.peers if member == held.member_id), "")
+    # Only a restore can raise the revision: members that join would replay a kept WAL to other revisions.
+    if means.tool and means.copies:
+        peer_urls = dict(held.peers).get(held.member_id)
         if not peer_urls:
             raise NodeError(f"{node}: its peer URLs were not found in its data", "restore a snapshot instead")
 
-        if founders:
-            members = founders
-            restore_token = token
-            new_cluster_id = None
-        else:
-            members = {name: peer_urls}
-            restore_token = new_token
-            new_cluster_id = cluster_id([member_id(peer_urls.split(","), new_token)])
-        return SoleMember(
+        restored = SoleMember(
             tool=means.tool,
-            flags=tuple(restore_flags(name, members, restore_token)),
-            token=restore_token,
-            new_cluster_id=new_cluster_id,
+            token=token,
             undoable=means.copies > 1,
             applies=held.replayed > 0,
             commit=held.commit,
             size=held.size,
         )
+        if founders := _original_members(name, held, token):
+            return replace(restored, flags=tuple(restore_flags(name, founders, token)))
 
-    if can_keep_wal:
+        if is_safe and _knows_all_members(held):
+            url = absent_url("founder")
+            others = sorted({*dict(held.peers), *held.removed} - {held.member_id})
+            own = Member(held.member_id, name, peer_urls)
+            log = adopting_wal(member_id([url], new_token), held.cluster_id, own, others)
+            return replace(restored, flags=tuple(restore_flags(name, {name: url}, new_token)), log=log)
+
+        flags = tuple(restore_flags(name, {name: ",".join(peer_urls)}, new_token))
+        new_cluster_id = cluster_id([member_id(peer_urls, new_token)])
+        return replace(restored, flags=flags, token=new_token, new_cluster_id=new_cluster_id)
+
+    # Never keep a WAL that is behind the database: before 3.5.36, 3.6.17 and 3.7.4, the member would never
+    # start again.
+    if is_safe and not held.ahead:
         return SoleMember(token=token, undoable=means.copies > 0, commit=held.commit, size=held.size)
 
     if means.tool:
@@ -128,11 +141,15 @@ def choose(
     raise NodeError(f"{node}: {lacks}, and etcd {version} can lose writes when it forces a new cluster", hint)
 
 
+def _knows_all_members(held: StoredData) -> bool:
+    return len(held.peers) == held.members and held.member_id not in held.removed
+
+
 def _original_members(name: str, held: StoredData, token: str) -> dict[str, str]:
     """Return all members' peer URLs by name, if a restore would reproduce the cluster and member IDs.
 
-    Otherwise the cluster ID must change. A member that was added or removed since the bootstrap would be
-    unknown to the new cluster but share its ID, and could overwrite its data.
+    A member that was added or removed since the bootstrap would be unknown to such a cluster but share its
+    ID, and could overwrite its data.
     """
     derived_ids = {member: member_id(urls, token) for member, urls in held.peers}
     is_complete = len(held.peers) == held.members and held.member_id in derived_ids and not held.removed
@@ -185,9 +202,11 @@ SCRIPT = Script(
     f"part={PART} ready='{READY}' commit='{COMMIT.splitlines()[-1]}'",
     NAMED_INPUTS,
     script_file(__name__, "sole_member.sh"),
-    needs="cp dd env grep ln sleep tail",
+    needs="cp dd env grep head ln sleep tail",
 )
 """Creates the data of a single-member cluster from archived data."""
+_WRITE_AS_OWNER = Script(AS_OWNER, 'as_owner "${1%/snap/db}" || exit', WRITE_PAGES)
+_MOVE_IN = Script(DATA, 'synced -f -- "$other"; move "$other" "$data"; rmdir -- "$other" || :')
 TIMEOUT = 3600.0
 """Generous, because etcd may have to read a large database and replay a long WAL."""
 _START_TIMEOUT = 600
@@ -246,8 +265,12 @@ class RecoverableData(NodeData):
         source = f"a copy of {archive.data}" if keep else archive.data
         parts = [f"commit the last WAL entries and run etcd --force-new-cluster on {source}, without clients"]
         if sole is not None and sole.tool:
-            flags = (*sole.flags, *self.bump_flags(sole.tool, bump))
-            parts.append(f"restore its database with {shlex.join((sole.tool, *flags))}")
+            bump_flags = self.bump_flags(sole.tool, bump)
+            parts.append(f"restore its database with {shlex.join((sole.tool, *sole.flags, *bump_flags))}")
+            if sole.log:
+                parts.append("write a WAL with the old cluster and member IDs")
+            if bump and not bump_flags:
+                parts.append(f"raise the revision in its database by {bump}")
         parts.append(f"move the result to {self.destination}")
         return self.operation("; ".join(parts), perform)
 
@@ -258,8 +281,9 @@ class RecoverableData(NodeData):
         sole, means = self.choose_method(archive.data, archive_id)
         if sole.token != self.stored_token():
             self.set_token(sole.token)
-        if sole.tool:
-            sole = replace(sole, flags=(*sole.flags, *self.bump_flags(sole.tool, bump)))
+        bump_flags = self.bump_flags(sole.tool, bump) if sole.tool else []
+        # If the tool cannot raise the revision, the result must not be in place before that is done.
+        parked = f"{self.data_dir}/{PART}.parked" if sole.tool and bump and not bump_flags else ""
 
         flags = temporary_flags(self.member_name, Place("data"), self.member_settings(), means.version)
         wal, offset, record = commit_arguments(sole.commit)
@@ -275,9 +299,16 @@ class RecoverableData(NodeData):
             wal=wal,
             offset=offset,
             record=record,
+            log_size=str(len(sole.log)),
+            parked=parked,
         )
-        output = self.call(self.with_wal(script(SCRIPT, *inputs, *sole.flags)), sole.timeout)
+        command = self.with_wal(script(SCRIPT, *inputs, *sole.flags, *bump_flags))
+        output = self.call(command, sole.timeout, sole.log)
         if output.code:
             lines = output.err.splitlines()
             reason = sanitize(exit_reason(lines) or (lines[-1] if lines else "no reason given"), 240)
             raise NodeError(f"{self.node}: cannot create a new cluster from its data: {reason}")
+
+        if parked:
+            self.bump_database(parked, bump, _WRITE_AS_OWNER)
+            self.run(self.with_wal(self.script(_MOVE_IN, parked)))

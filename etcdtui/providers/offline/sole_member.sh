@@ -5,12 +5,14 @@
 #   etcd, flags, seconds  the binary, its flags quoted for the shell, and the timeout for each start
 #   tool                  the restore tool; empty to keep the WAL
 #   wal, offset, record   the commit record to write; see `commit_arguments`
+#   log_size              the length of a WAL on stdin that replaces the tool's; 0 if there is none
+#   parked                a directory to leave the result in, instead of $data; may be empty
 #   the other arguments   the flags of the restore tool
 # Output: after a failure, the reason or the end of etcd's or the tool's log, on stderr.
 
 set -e
 : "${data:?}" "${archive:?}" "${copied?}" "${applies?}" "${etcd?}" "${flags?}" "${seconds?}" "${tool?}"
-: "${wal?}" "${offset?}" "${record?}"
+: "${wal?}" "${offset?}" "${record?}" "${log_size:?}" "${parked?}"
 ! holds "$data" || exit 0
 like=$archive/member # the account that etcd runs as
 as_owner "$like"
@@ -31,6 +33,7 @@ trap 'end; rm -rf -- "$work"' EXIT
 trap 'exit 1' HUP INT TERM
 mkdir -m 700 -- "$work"
 own_like "$like" "$work"
+[ "$log_size" = 0 ] || head -c "$log_size" | $as dd of="$work/first.wal" 2>/dev/null
 failed() { tail -n 40 -- "$work/log" >&2; exit 1; }
 pause() {
     n=$((n + 1))
@@ -78,8 +81,11 @@ if [ -n "$tool" ]; then
     $as env -i "PATH=$PATH" ETCDCTL_API=3 "$tool" snapshot restore "$from/member/snap/db" \
         --skip-hash-check --data-dir "$work/new" "$@" >"$work/log" 2>&1 || failed
     from=$work/new
+    if [ "$log_size" != 0 ]; then
+        for file in "$from"/member/wal/*.wal; do $as dd if="$work/first.wal" of="$file" conv=notrunc 2>/dev/null; done
+    fi
     alone "$from"
 fi
 label_like "$like" "$from/member"
 synced -f -- "$from"
-move "$from" "$data"
+if [ -n "$parked" ]; then mv -- "$from" "$parked"; else move "$from" "$data"; fi

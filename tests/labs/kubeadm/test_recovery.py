@@ -81,7 +81,7 @@ def test_salvage_after_a_power_cut(cluster, cli):
 
     cluster.kubectl(cluster["n1"], "create", "configmap", "acknowledged")
     cluster.on_all(lambda node: cluster.reboot(node, destroy_meta_pages))
-    output = cli.done("salvage", "n1", *YES)
+    output = cli.done("salvage", "n1", *YES, "--accept-data-loss")
     assert_serves(cluster, {"acknowledged"})
     assert_archived(cluster, output, [node.name for node in cluster.nodes])
 

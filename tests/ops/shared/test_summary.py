@@ -9,7 +9,7 @@ from etcdtui.model.cluster import Alarm, RunState
 from etcdtui.model.notes import StepResult, Topic, archived, suggestion, task, warning
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Rollback, Step
 from etcdtui.ops.engine.plan_migration import notes_of
-from etcdtui.ops.shared.recovery.steps import bump_note
+from etcdtui.ops.shared.recovery.steps import BUMPED
 from etcdtui.ops.shared.summary import summarize
 from etcdtui.suggestions import Command
 from tests.ops.worlds import node, picture, silent, simple, url
@@ -107,7 +107,7 @@ def test_suggestion_is_shown_only_while_it_applies_and_no_task_is_left():
 
 
 def test_watchers_must_restart_unless_the_revision_is_known_to_be_safe():
-    result = ended("restore", notes=notes_of((bump_note(True),)))
+    result = ended("restore", notes=notes_of((BUMPED,)))
     assert summary(result).next_steps == ()
     (todo,) = summary(result, before=simple(down=(1, 2, 3))).next_steps
     assert todo.startswith("restart all clients with watches")

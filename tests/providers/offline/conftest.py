@@ -7,9 +7,12 @@ from pathlib import Path
 
 import pytest
 
+from etcdtui.etcd.salvage.pages import write_database
+from etcdtui.etcd.salvage.store import revision_key
+
 TOOL = """#!/bin/sh
 [ "$3" != --help ] || { echo "$USAGE"; exit 0; }
-mkdir -p "$5/member" && cat "$3" >"$5/member/db"
+mkdir -p "$5/member/snap" && cat "$3" >"$5/member/db" && cp "$DATABASE" "$5/member/snap/db"
 """
 
 
@@ -20,6 +23,9 @@ def tools(request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest.Mo
     folder.mkdir()
     (folder / "etcdutl").write_text(TOOL)
     (folder / "etcdutl").chmod(0o700)
+    with (tmp_path / "restored.db").open("wb") as stream:
+        write_database(stream, {b"key": [(revision_key(5), b"")], b"meta": []})
+    monkeypatch.setenv("DATABASE", str(tmp_path / "restored.db"))
     path = f"{folder}:{os.environ['PATH']}"
     if request.param == "busybox":
         if not (busybox := shutil.which("busybox")):

@@ -10,6 +10,7 @@ from unittest.mock import Mock
 import pytest
 
 from etcdtui.errors import NodeError
+from etcdtui.etcd.storage.database import read_file
 from etcdtui.providers.kube.statefulset.data.data_dir import PodData
 from etcdtui.providers.kube.statefulset.observe.volumes import DataPlace
 from etcdtui.providers.local.demo import open_demo
@@ -143,12 +144,15 @@ def test_restore_runs_the_reviewed_commands(
         assert ("--bump-revision 7" in shown) == (usage == "--bump-revision")
     assert operation.run().text == "n1: restored from /dev/null with etcdutl 9"
     assert held(data) == "" and not part.exists()
+    # The fake tool ignores its flags, so a change of the database is ours.
+    assert read_file(data / "member/snap/db").compacted == (0 if usage == "--bump-revision" else 5 + 7)
     assert set(operation.commands) <= set(node.sent)
     assert node.plan_restore(RESTORE).run().text == "n1: was already restored"
 
 
 @pytest.mark.usefixtures("tools")
-def test_upload_is_deleted_before_the_restored_data_is_flushed(tmp_path: Path) -> None:
+def test_upload_is_deleted_before_the_restored_data_is_flushed(tmp_path: Path, monkeypatch) -> None:
+    monkeypatch.setenv("USAGE", "--bump-revision")
     node = Plain(tmp_path / "data")
 
     @contextmanager

@@ -1,10 +1,13 @@
 """Choosing how to turn one member's data into a new cluster, by version, membership, tools and disk space."""
 
+import json
 from dataclasses import replace
 
 import pytest
 
 from etcdtui.errors import NodeError
+from etcdtui.etcd.storage.database import File
+from etcdtui.etcd.storage.wal import added_members, read_ids
 from etcdtui.model.state.membership import cluster_id, member_id
 from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.providers.offline.sole_member import RecoveryTools, SoleMember, choose
@@ -45,7 +48,16 @@ def test_cluster_with_its_original_members_keeps_its_id(means: RecoveryTools) ->
 def test_changed_membership_never_reuses_an_id_known_to_removed_members(held: StoredData) -> None:
     """Otherwise a removed member could overwrite the data of a member that does not know it."""
     kept = chosen(held, MEANS)
-    assert (kept.tool, kept.new_cluster_id, kept.token) == ("", None, TOKEN)
+    assert kept.tool, "only a restore raises the revision"
+    if len(held.peers) == held.members:
+        assert (kept.new_cluster_id, kept.token) == (None, TOKEN)
+        wal = File(lambda parts: [kept.log] * len(parts), "wal", len(kept.log))
+        assert read_ids(wal) == (held.cluster_id, held.member_id)
+        added = {json.loads(member)["id"] for member in added_members(wal, 1)}
+        assert added == {*dict(held.peers), *held.removed}
+    else:
+        assert kept.new_cluster_id not in (None, held.cluster_id)
+
     new = chosen(held, OLD)
     assert new.new_cluster_id == cluster_id([member_id(URLS[0], "new")]) != held.cluster_id
     assert new.token == "new"
@@ -60,9 +72,9 @@ def test_wal_truncated_by_a_crash_is_not_kept() -> None:
 
 def test_low_disk_space_or_missing_tools_limit_the_method() -> None:
     assert chosen(AS_FOUNDED, MEANS).undoable
-    # One copy is enough for a version that does not need a restore.
-    assert chosen(AS_FOUNDED, replace(MEANS, copies=1)) == SoleMember(token=TOKEN)
-    assert not chosen(AS_FOUNDED, replace(MEANS, copies=0)).undoable
+    # The bump matters more than the undo.
+    assert chosen(AS_FOUNDED, replace(MEANS, copies=1)) == replace(chosen(AS_FOUNDED, MEANS), undoable=False)
+    assert chosen(AS_FOUNDED, replace(MEANS, copies=0)) == SoleMember(token=TOKEN, undoable=False)
     assert not chosen(AS_FOUNDED, replace(OLD, copies=1)).undoable
     assert chosen(AS_FOUNDED, replace(MEANS, tool="")) == SoleMember(token=TOKEN)
     with pytest.raises(NodeError, match=r"host: there is no space .* etcd 3\.5\.24 can lose writes .*free"):

@@ -90,7 +90,7 @@ def test_stopped_tls_member_is_restored(tmp_path):
         succeed(cli("snapshot", "save", snapshot))
         succeed(cli("put", "key", "later"))
         succeed(cli("kill", "n1", *FORCED))
-        assert "If there are others, add --ssh" in cli("restore", snapshot, "here", "--dry-run").stdout
+        assert "the snapshot lists none" in cli("restore", snapshot, "here", "--dry-run").stdout
         # etcd refuses to start if a variable repeats one of its flags.
         succeed(cli("restore", snapshot, *FORCED, ETCD_NAME="leaked"))
         assert succeed(cli("get", "key")) == "key\nsaved\n"

@@ -13,13 +13,15 @@ from pathlib import Path
 from etcdtui.debug_log import suppress
 from etcdtui.errors import CannotPlan, GuardRefused, NodeError, UsageError
 from etcdtui.etcd.storage.admin_data import read_admin_data
+from etcdtui.etcd.storage.database import DAMAGED, read_file
 from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, Node
 from etcdtui.model.findings import startup
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.identity import Identity
-from etcdtui.model.notes import Note, Topic, effect, task, warning
+from etcdtui.model.notes import Note, Topic, effect, harm, task, warning
 from etcdtui.model.state.client_access import ROOT
 from etcdtui.model.text import name_list, plural, sanitize
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.actions.access import api_servers as api_access
 from etcdtui.ops.actions.recovery.stopped_node import save_database_step
 from etcdtui.ops.arguments.nodes import NodeStopped, StartAll, StartNode
@@ -34,7 +36,7 @@ from etcdtui.ops.engine.action import Action, Goal, Kind, Options, Reach, Reques
 from etcdtui.ops.engine.plan import Plan, Step, wait_step, with_guard
 from etcdtui.ops.shared.backups import save_snapshot, snapshots
 from etcdtui.ops.shared.backups.address import is_address
-from etcdtui.ops.shared.backups.local_copies import forget_steps, local_file
+from etcdtui.ops.shared.backups.local_copies import delete_with_plan, forget_steps, local_file
 from etcdtui.ops.shared.checks.archived_data import require_finished
 from etcdtui.ops.shared.clients import lockout
 from etcdtui.ops.shared.distributions import procedures
@@ -52,15 +54,17 @@ from etcdtui.ops.shared.recovery import (
 )
 from etcdtui.ops.shared.recovery import steps as recovery_steps
 from etcdtui.ops.shared.recovery.alarms import CLEAR_ALARMS, alarm_notes
+from etcdtui.ops.shared.recovery.authentication import authentication_notes
 from etcdtui.ops.shared.recovery.restore_source import RestoreSource, restore_source
 from etcdtui.ops.shared.recovery.scale_back import scale_back_task
-from etcdtui.ops.shared.recovery.steps import RESTART_WATCHERS
+from etcdtui.ops.shared.recovery.steps import BUMPED, RESTART_WATCHERS
 from etcdtui.ops.shared.recovery.v2_keys import V2Transfer, directory_option, plan_transfer
 from etcdtui.ops.shared.statefulset.lost_pods import LostOption
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import data_of, has_pods, is_managed, offline_tools
 from etcdtui.providers.offline.data_dir import StoredData, find_gap, largest
 from etcdtui.providers.offline.sole_member import SoleMember
+from etcdtui.suggestions import Command
 from etcdtui.user_files import user_path
 
 
@@ -158,6 +162,10 @@ def plan_restore(request: Request) -> Plan:
     source = restore_source(request, path, snapshots.snapshot_status(path, copies=True), names, held)
 
     bump = RestoreOptions.of(request).revision_bump
+    safe_bump = recovery_steps.bump_beyond(source.status.revision or 0, request.state, held)
+    if bump == REVISION_BUMP:
+        bump = safe_bump
+
     dry_run = planner_for(provider).dry_run()
     v2 = plan_transfer(request, names)
     token = f"restored-{request.plan_id}"
@@ -174,14 +182,13 @@ def plan_restore(request: Request) -> Plan:
 
     admin = read_admin_data(path)
     notes = v2.around(
-        *recovery_steps.absent_notes(request),
+        *recovery_steps.absent_notes(request, listed=recovery_steps.stored_members(held) or members_in(path)),
         *source.notes,
         *(warning(f"{record.sentence()}: this restore replaces it") for record in request.state.unfinished),
         *alarm_notes(admin.alarms),
         *restore_notes(rebuild.new_cluster_id, pairs),
-        recovery_steps.bump_note(recovery_steps.tools_can_bump(provider, names))
-        if bump
-        else RESTART_WATCHERS,
+        *authentication_notes(request, held, is_kept=admin.users is not None),
+        BUMPED if bump > safe_bump - REVISION_BUMP else RESTART_WATCHERS,
     )
 
     change = f"{path.name} into a new cluster on {name_list(names)}"
@@ -195,6 +202,13 @@ def plan_restore(request: Request) -> Plan:
     if admin.users is None:
         return plan
     return _with_api_access(request, plan, admin.users)
+
+
+def members_in(snapshot: Path) -> int:
+    """Return the number of members that a snapshot lists; 0 if that is unknown."""
+    with suppress(OSError, *DAMAGED):
+        return recovery_steps.count_members(read_file(snapshot).peers)
+    return 0
 
 
 def _with_api_access(request: Request, plan: Plan, users: lockout.Users) -> Plan:
@@ -273,10 +287,10 @@ class RestoreOptions(LostOption):
     revision_bump = option(
         "Revision bump",
         Kind.INT,
-        "where the restore tool supports it; 0: none",
+        "so that watchers notice; 0: none",
         default=REVISION_BUMP,
         flag_help="raise the revision by N, so that clients with watches notice the restore and read "
-        "their keys again. 0 turns this off. etcd before 3.5.10 may not support it",
+        "their keys again. 0 turns this off",
     )
 
 
@@ -423,7 +437,9 @@ def plan_recover_quorum(request: Request) -> Plan:
     steps = with_guard(steps, gone)
 
     notes = v2.around(
-        *recovery_steps.absent_notes(request, name if recovery.keeps_id else ""),
+        *recovery_steps.absent_notes(
+            request, name if recovery.keeps_id else "", recovery_steps.stored_members(held)
+        ),
         *_writes_lost_by_recovery(held, pairs, chosen, state.data_loss),
         *recovery.notes,
         _OUTAGE,
@@ -476,21 +492,37 @@ def _rebuild_from(
     known = request.state.cluster_id
     directory = RecoverOptions.of(request).directory
     path = save_snapshot.file_for(request.state, known, node, directory).absolute()
-    names = [other.name for _, other in pairs]
+    # The profile wants no plain snapshots, and the node's archive keeps the same data.
+    is_temporary = bool(request.snapshot_settings.recipient) and request.reader is not None
 
     save = save_database_step(request, node, path)
     token = f"recovered-{request.plan_id}"
-    rebuild = recovery_steps.rebuild(request, pairs, path, token, REVISION_BUMP, v2, has_snapshot=False)
-    steps = (save, *rebuild.steps, compare_step(), maintenance_steps.verify_writes_step(request.plan_id))
+    bump = _bump_for_survivor(request.state, held, node)
+    rebuild = recovery_steps.rebuild(request, pairs, path, token, bump, v2, has_snapshot=False)
+    steps = (
+        save,
+        *rebuild.steps,
+        compare_step(),
+        maintenance_steps.verify_writes_step(request.plan_id),
+        *(delete_with_plan(path) if is_temporary else ()),
+    )
 
+    until = ", until the plan ends" if is_temporary else ""
     notes = (
         _new_cluster_sentence(rebuild.new_cluster_id, pairs),
-        f"the database of {sanitize(node)} is saved as {path}",
+        f"the database of {sanitize(node)} is saved as {path}{until}",
         _UNDO,
-        recovery_steps.bump_note(recovery_steps.tools_can_bump(request.provider, names)),
+        BUMPED,
     )
     stops = planner_for(request.provider).stop_for_rebuild(pairs, healthy=False)
     return Recovery(stops, steps, notes, rebuild.new_cluster_id, largest(held.values()))
+
+
+def _bump_for_survivor(state: ClusterState, held: Mapping[str, StoredData], node: str) -> int:
+    row = state.row_of_node(node)
+    status = row.reading.answer if row else None
+    revision = held[node].revision if node in held else status.revision if status else None
+    return REVISION_BUMP if revision is None else recovery_steps.bump_beyond(revision, state, held)
 
 
 def force_new_cluster(
@@ -519,7 +551,7 @@ def force_new_cluster(
             request, [other for _, other in others], is_fenced=FencedOption.of(request).fenced
         ),
         recovery_steps.archive_step(provider, node, request.plan_id),
-        _copy_step(request, node, survivor, v2),
+        _copy_step(request, node, survivor, v2, _bump_for_survivor(request.state, held, node.name)),
         replace(start, undo=nodes.bare_stop(row, node) if survivor.undoable else None),
         wait_step(
             f"wait until {sanitize(node.name)} serves alone", ServesAlone(node.name), SURVIVOR_START_TIMEOUT
@@ -536,11 +568,11 @@ def force_new_cluster(
     return Recovery(stops, steps, notes, new_cluster_id, survivor.size, kept_rows, keeps_id)
 
 
-def _copy_step(request: Request, node: Node, survivor: SoleMember, v2: V2Transfer) -> Step:
+def _copy_step(request: Request, node: Node, survivor: SoleMember, v2: V2Transfer, bump: int) -> Step:
     """Return the step that copies the archived data back as the data of a single-member cluster."""
     archive_id = request.plan_id
     kept = "its v3 data" if v2.loss else "all of its data"
-    args = CopyData(node.name, archive_id, keep=survivor.undoable, v2=v2.path)
+    args = CopyData(node.name, archive_id, keep=survivor.undoable, bump=bump, v2=v2.path)
     copy = offline_tools(request.provider).plan_copy(
         node.name, archive_id, keep=args.keep, bump=args.bump, sole=survivor
     )
@@ -582,7 +614,14 @@ def _writes_lost_by_recovery(
     )
 
     survivor_data = held.get(survivor.name)
-    if survivor_data is not None and survivor_data.raft_index > survivor_data.recovered_index:
+    if survivor_data is not None and survivor_data.is_wal_damaged:
+        yield harm(
+            Risk.DATA_LOSS,
+            f"the WAL of {name} is damaged, and its entries after raft index {survivor_data.recovered_index} "
+            f"would be lost: choose another node, or see what {Command.action('salvage', name)} can save",
+            topic=Topic.LOSS,
+        )
+    elif survivor_data is not None and survivor_data.raft_index > survivor_data.recovered_index:
         yield warning(
             f"its entries after raft index {survivor_data.recovered_index} are lost too: "
             "its WAL is damaged there, or continues with an uncommitted change of the membership",
@@ -619,14 +658,18 @@ def _sole_member_notes(
         text = f"{name} has no space for a copy of its data, so this cannot be undone"
         undo = warning(text, topic=Topic.UNDO)
 
-    watchers = RESTART_WATCHERS
-    if survivor.tool:
-        watchers = recovery_steps.bump_note(recovery_steps.tools_can_bump(request.provider, [node.name]))
+    watchers: tuple[Note, ...] = (BUMPED,)
+    if not survivor.tool:
+        text = (
+            f"the revision cannot be raised on {name}, so clients with watches may miss writes: "
+            "put etcdutl of the same version next to its etcd, and free space for a copy of its data"
+        )
+        watchers = (harm(Risk.MISSED_EVENTS, text), RESTART_WATCHERS)
 
     return (
         undo,
         f"afterwards the cluster has {identity} and one member, {name}{stopped}",
-        watchers,
+        *watchers,
         *scale_back_tasks(request.state, data.members if data else 0),
         "alternatively, the restore action creates a new cluster on all nodes from a snapshot",
     )

@@ -20,13 +20,14 @@ from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.actions.recovery import actions as recovery_actions
 from etcdtui.ops.actions.recovery import salvage_file
 from etcdtui.ops.actions.recovery.salvage_choice import NodeCopies
-from etcdtui.ops.arguments.recovery import REVISION_BUMP, ConfirmSalvage, SalvageNeeded
+from etcdtui.ops.arguments.recovery import ConfirmSalvage, SalvageNeeded
 from etcdtui.ops.engine.action import Action, Kind, Reach, Request, Scope, make_plan, option, target
 from etcdtui.ops.engine.answers import Answer, Lift, Pass, Refusal
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Plan, Step, with_guard
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.backups import snapshots
+from etcdtui.ops.shared.backups.local_copies import delete_with_plan
 from etcdtui.ops.shared.checks.archived_data import require_finished
 from etcdtui.ops.shared.maintenance.compare import compare_step, count_step
 from etcdtui.ops.shared.nodes import steps as nodes
@@ -142,11 +143,9 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
     names = [named] if SalvageOptions.of(request).only else list(dict.fromkeys((named, *all_names)))
     default_directory = snapshots.directory_for(request.state.name)
     directory = Path(SalvageOptions.of(request).directory).absolute()
-    # Lost writes had revisions that clients have seen, so the bump must not depend on the restore tool.
-    tool_bump = REVISION_BUMP if recovery_steps.tools_can_bump(provider, all_names) is True else 0
 
     with work_directory(directory) as work:
-        copies = NodeCopies(provider, work, REVISION_BUMP - tool_bump)
+        copies = NodeCopies(provider, work)
         choice = copies.choose(names, request.state.cluster_id)
         best = choice.node
         rescued = choice.rescued
@@ -156,6 +155,7 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
         # The file has no record, so it never counts as a backup. The name makes repeated reviews share it.
         size, digest = salvage_file.append_checksum(database)
         path = directory / f"salvaged-{rescued.revision}-{digest[:8]}.db"
+        deletion = delete_with_plan(path)
         salvage_file.move_snapshot(database, path)
 
     others = _startable(pairs, named)
@@ -167,7 +167,8 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
     check = replace(source.check, guards=())
     v2 = plan_transfer(request, list(results))
     token = f"salvaged-{request.plan_id}"
-    rebuild = recovery_steps.rebuild(request, pairs, path, token, tool_bump, v2)
+    bump = recovery_steps.bump_beyond(rescued.revision, request.state, {})
+    rebuild = recovery_steps.rebuild(request, pairs, path, token, bump, v2)
     confirm = Step.of(
         ConfirmSalvage(
             best, results[best].revision, results[best].keys, str(directory), copies.fingerprints[best]
@@ -178,7 +179,6 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
 
     # Without the stop for pods, which are stopped already: its undo would start them again.
     stops = () if provider.inspector.needs_helper_pod else planner_for(provider).stop_for_salvage(pairs)
-    last_revision = (source.status.revision or 0) if tool_bump else rescued.revision
     steps = (
         *with_guard([check], needed),
         *planner_for(provider).dry_run(),
@@ -186,23 +186,32 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
         *with_guard([*stops, confirm], needed),
         *rebuild.steps,
         compare_step(),
-        count_step(rebuild.new_cluster_id, rescued.keys, [last_revision + REVISION_BUMP, rescued.revision]),
+        count_step(
+            rebuild.new_cluster_id, rescued.keys, [(source.status.revision or 0) + bump, rescued.revision]
+        ),
+        *deletion,
     )
 
     if v2.loss and rescued.v2_keys:
         rescued = rescued.with_loss("the v2 keys cannot be kept completely")
+    # Only damage can have removed authentication that another copy, or the profile, still shows.
+    has_login = provider.observer.etcd_user() is not None
+    had_authentication = bool(rescued.holes) and (
+        has_login or any(r.authentication for r in results.values())
+    )
     notes = v2.around(
         *salvage_file.describe(rescued),
+        *salvage_file.harms(rescued, had_authentication=had_authentication),
         *salvage_file.compare_with_backup(
             rescued,
             filter(None, (default_directory, request.snapshot_settings.to)),
             Identity.of(request.state)._replace(cluster_id=""),
         ),
         *copies.describe_others(choice),
-        *recovery_steps.absent_notes(request),
-        f"the snapshot is {path}",
+        *recovery_steps.absent_notes(request, listed=recovery_actions.members_in(path)),
+        f"the snapshot is {path}, until the plan ends",
         *recovery_actions.restore_notes(rebuild.new_cluster_id, pairs),
-        recovery_steps.bump_note(is_bumped=True),
+        recovery_steps.BUMPED,
     )
 
     change = f"{plural(rescued.keys, 'key')} from {sanitize(best)} ({rescued.verdict})"

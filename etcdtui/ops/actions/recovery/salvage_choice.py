@@ -12,8 +12,9 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import CannotPlan, EtcdtuiError, GuardRefused, NodeError, ProviderError, UsageError
 from etcdtui.etcd.salvage.rescue import MemberFiles, Rescued, rescue
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
-from etcdtui.model.notes import Note, effect, warning
+from etcdtui.model.notes import Note, effect, harm, warning
 from etcdtui.model.text import plural, sanitize, si_bytes
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.shared.recovery.member_files import copy_files, fingerprint, node_etcd, work_directory
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import data_of
@@ -34,12 +35,11 @@ class Salvaged(NamedTuple):
 
 
 class NodeCopies:
-    """Salvages nodes into files in the directory `work`. `bump` is passed to `rescue`."""
+    """Salvages nodes into files in the directory `work`."""
 
-    def __init__(self, provider: Provider, work: Path, bump: int = 0) -> None:
+    def __init__(self, provider: Provider, work: Path) -> None:
         self._provider = provider
         self._work = work
-        self._bump = bump
         self._numbers = itertools.count()
         self._errors: list[str] = []
         self.results: dict[str, Rescued] = {}
@@ -62,7 +62,7 @@ class NodeCopies:
                 self.fingerprints.setdefault(node, fingerprint(listing, files.wal))
                 if database_of:
                     _copy(database_of, data_of(self._provider).data_files(database_of), copy, DATABASE)
-                rescued = rescue(files, output, partial(self._find_etcd, node), bump=self._bump)
+                rescued = rescue(files, output, partial(self._find_etcd, node))
         except NodeError as error:
             needed = _COPIES * sum(size for size, _ in stored.list().values())
             if shutil.disk_usage(self._work).free < needed:
@@ -129,7 +129,7 @@ class NodeCopies:
         return None
 
     def describe_others(self, choice: Salvaged) -> Iterator[Note]:
-        """Describe the unused nodes. It is a warning if one may have writes that the choice lacks."""
+        """Describe the unused nodes. It is a harm if one may have writes that the choice lacks."""
         used = choice.rescued
         for node, other in self.results.items():
             if node == choice.node:
@@ -141,8 +141,9 @@ class NodeCopies:
             text = f"not used: {sanitize(node)} has {figures}; to use it, salvage it with {Option('only')}"
 
             is_ahead = other.revision > used.revision or other.position.term > used.position.term
-            may_have_more = is_ahead or (used.holes and not other.holes)
-            yield warning(text) if may_have_more else effect(text)
+            is_same_cluster = not used.cluster_id or other.cluster_id in (0, used.cluster_id)
+            may_have_more = is_same_cluster and (is_ahead or (used.holes and not other.holes))
+            yield harm(Risk.DATA_LOSS, text) if may_have_more else effect(text)
 
         yield from (warning(f"not readable: {error}") for error in self._errors)
 

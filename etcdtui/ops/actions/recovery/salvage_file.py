@@ -12,11 +12,13 @@ from etcdtui.errors import EtcdtuiError, os_errors
 from etcdtui.etcd.salvage.rescue import Rescued, rescue
 from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.model.identity import Identity
-from etcdtui.model.notes import Note, Topic, effect, warning
+from etcdtui.model.notes import Note, Topic, effect, harm, warning
 from etcdtui.model.text import describe_v2_keys, plural, sanitize
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.engine.records.audit import sync_directory
 from etcdtui.ops.shared.backups import snapshots
 from etcdtui.ops.shared.backups.store import SnapshotStore
+from etcdtui.ops.shared.recovery.authentication import OPEN_TO_ALL
 from etcdtui.ops.shared.recovery.member_files import find_files, local_etcd, unpacked, work_directory
 from etcdtui.suggestions import Command
 
@@ -29,6 +31,10 @@ _EXPLANATIONS = {
     "may be incomplete": "may be incomplete: some data is lost, or its loss cannot be ruled out",
 }
 """By verdict. They follow the review's heading "Data loss", where "complete" alone would say the opposite."""
+OPENED = (
+    f"the salvaged data has lost its authentication, so {OPEN_TO_ALL}: "
+    f"restore a backup, or keep clients away until you have run {Command('auth-enable')}"
+)
 
 
 def salvage_files(path: Path, output: Path, wal_dir: Path | None = None) -> Rescued:
@@ -117,6 +123,19 @@ def describe(rescued: Rescued) -> list[Note]:
     return [verdict, *map(warning, rescued.losses), *map(effect, details)]
 
 
+def harms(rescued: Rescued, *, had_authentication: bool = False) -> Iterator[Note]:
+    """Yield the reasons not to put a result into service.
+
+    Args:
+        had_authentication: whether there is a sign outside the result that clients had to log in.
+    """
+    if rescued.known_losses:
+        text = f"the salvaged data may be incomplete ({rescued.known_losses[0]})"
+        yield harm(Risk.DATA_LOSS, f"{text}: if you have a recent backup, run {Command('restore')} instead")
+    if rescued.lost_authentication or (had_authentication and not rescued.authentication):
+        yield harm(Risk.OPEN_ACCESS, OPENED)
+
+
 def compare_with_backup(
     rescued: Rescued, locations: Iterable[str | Path] | None = None, cluster: Identity | None = None
 ) -> list[Note]:
@@ -137,7 +156,10 @@ def compare_with_backup(
             store = SnapshotStore.at(location)
             saved = store.listing(skip_denied=True).saved
         except EtcdtuiError as error:
-            notes.append(warning(f"backups were not compared: {sanitize(error.message, 200)}"))
+            text = f"backups were not compared: {sanitize(error.message, 200)}"
+            notes.append(
+                harm(Risk.DATA_LOSS, f"{text}; one may be newer") if rescued.losses else warning(text)
+            )
             continue
         for entry in saved:
             is_of_cluster = cluster is None or entry.origin.is_of(cluster)
@@ -162,7 +184,9 @@ def _recommend(rescued: Rescued, file: str, origin: snapshots.Origin) -> Note:
     has_more_keys = rescued.holes and (origin.keys or 0) > rescued.keys
     if is_newer or has_more_keys:
         reason = "is at least as new" if is_newer else "is older, but has more keys"
-        return warning(f"the backup {backup} {reason}: {Command('restore')} with it is recommended")
+        return harm(
+            Risk.DATA_LOSS, f"the backup {backup} {reason}: {Command('restore')} with it is recommended"
+        )
 
     text = f"backup: {backup} is not newer"
     if rescued.holes:

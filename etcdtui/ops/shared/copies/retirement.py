@@ -526,20 +526,42 @@ def _of_old_cluster(facts: Facts) -> Iterator[Discarded]:
         if node == source:
             continue
 
+        is_newer = survivor is not None and _is_passed_over(facts, node, source)
+        if is_newer and isinstance(copy, Unknown):
+            yield _passed_over(node, source, _unread(node, copy))
         if survivor is not None and isinstance(copy, DataCopy):
             if copy.data.empty and node in nodes and not plan.mode.continues:
                 yield from _of_earlier_archive(facts, node, source, survivor)
             writes = reader.own_writes(reader.directory(node), reader.directory(source))
             if isinstance(writes, Proof):
                 continue
-            yield _against_source(facts, node, copy, source, writes)
+            discarded = _against_source(facts, node, copy, source, writes)
+            yield _passed_over(node, source, writes) if is_newer and not discarded.way_out else discarded
 
         if reviewed is not None and node in nodes:
             yield _since_review(facts, reviewed, node, copy)
 
 
+def _is_passed_over(facts: Facts, node: str, source: str) -> bool:
+    """Return whether a node has a later raft log than the source, so that it is the one to recover from."""
+    if facts.interrupted or _has_only_copy(facts.state, source):
+        return False
+
+    copies = facts.reader(CopyReader).read([node, source])
+    other = _position_of(facts.state, node, copies[node])
+    kept = _position_of(facts.state, source, copies[source])
+    if isinstance(other, Unknown) or isinstance(kept, Unknown) or other.cluster_id != kept.cluster_id:
+        return False
+    return other.progress > kept.progress and not is_given_up(copies[node], kept.cluster_id)
+
+
+def _passed_over(node: str, source: str, writes: Side) -> Discarded:
+    way_out = f"to keep them, recover from {node}"
+    return Discarded(node, writes, f"that {source} lacks", way_out, must_be_known=True)
+
+
 def _against_source(facts: Facts, node: str, copy: DataCopy, source: str, writes: Side) -> Discarded:
-    """Losing the newer writes of the same cluster is the purpose of a recovery. Another cluster's is not."""
+    """An election would drop the end of an older raft log too, but not the writes of another cluster."""
     discarded = Discarded(node, writes, f"that {source} lacks")
     survivor = facts.reader(CopyReader).read([source])[source]
     if isinstance(survivor, Unknown) or has_same_log(copy.data, survivor.data):
@@ -680,4 +702,10 @@ def _position_of(state: ClusterState, node: str, copy: DataCopy | Unknown) -> St
     status = row.reading.answer if row else None
     if status is None:
         return _unread(node, copy)
-    return StoredData("", status.cluster_id, raft_index=status.raft_index, revision=status.revision)
+    return StoredData(
+        "",
+        status.cluster_id,
+        raft_term=status.raft_term,
+        raft_index=status.raft_index,
+        revision=status.revision,
+    )

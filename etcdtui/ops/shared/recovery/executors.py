@@ -1,7 +1,7 @@
 """Executors that restore a snapshot or recover a lost quorum."""
 
 from etcdtui.errors import NodeError, ProviderError
-from etcdtui.model.notes import StepResult, warning
+from etcdtui.model.notes import StepResult, Topic, warning
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.arguments.recovery import (
@@ -74,7 +74,7 @@ def _unarchive(args: UnarchiveData, context: Context) -> StepResult:
         if not args.optional:
             raise
         text = f"the data of {sanitize(args.node)} was not moved back"
-        return StepResult(text, (warning(f"{text}: {sanitize(error.message, 200)}"),))
+        return StepResult(text, (warning(f"{text}: {sanitize(error.message, 200)}", topic=Topic.INCOMPLETE),))
 
     held = stored_data(context.provider, args.node)
     if not isinstance(held, Unknown):

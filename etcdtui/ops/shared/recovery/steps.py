@@ -1,20 +1,22 @@
 """Steps that restore a snapshot or recover a lost quorum."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import NamedTuple
 
 from etcdtui.errors import EtcdtuiError, UsageError
-from etcdtui.model.cluster import EndpointRow, Node
-from etcdtui.model.notes import Note, Topic, effect, task, warning
+from etcdtui.model.cluster import ClusterState, EndpointRow, Node
+from etcdtui.model.notes import Note, Topic, effect, harm, task, warning
 from etcdtui.model.settings.effective import moved_peer_urls
 from etcdtui.model.state.membership import cluster_id, member_id
 from etcdtui.model.state.quorum import quorum_of
-from etcdtui.model.text import name_list, sanitize
-from etcdtui.model.unknown import Unknown, attempt, split
+from etcdtui.model.text import name_list, plural, sanitize
+from etcdtui.model.unknown import split
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.arguments.nodes import NodeStopped
 from etcdtui.ops.arguments.recovery import (
+    REVISION_BUMP,
     ArchiveData,
     NewClusterHealthy,
     RestoreNode,
@@ -39,9 +41,8 @@ from etcdtui.providers.capabilities import (
     data_of,
     is_managed,
 )
-from etcdtui.providers.offline.data_dir import StoredData
+from etcdtui.providers.offline.data_dir import StoredData, newest
 from etcdtui.suggestions import Command
-from etcdtui.tasks import parallel
 
 
 def can_force_new_cluster(provider: Provider) -> bool:
@@ -100,59 +101,68 @@ def _absent(request: Request) -> _Absent:
     names = ", ".join((*known, *(members or hosts)))
     if members and hosts:
         names += f" (unreachable hosts: {', '.join(hosts)})"
-    return _Absent(names, len(known) + max(len(members), len(hosts)))
+    # With the member list, the other hosts are known to be spare.
+    unnamed = len(members) if state.members_known else max(len(members), len(hosts))
+    return _Absent(names, len(known) + unnamed)
 
 
-def absent_notes(request: Request, survivor: str = "") -> Iterator[Note]:
-    """Describe the consequences for members on unreachable hosts. Empty if all hosts are reachable.
+def count_members(peers: Iterable[tuple[int, tuple[str, ...]]]) -> int:
+    """Count the members in a database. After a restore with etcd 3.4, it has the old members too."""
+    return len({urls for _, urls in peers})
+
+
+def stored_members(held: Mapping[str, StoredData]) -> int:
+    """Return the number of members that the newest data lists; 0 if no node has data."""
+    data = newest(held.values())
+    return count_members(data.peers) if data else 0
+
+
+def absent_notes(request: Request, survivor: str = "", listed: int = 0) -> Iterator[Note]:
+    """Describe the members that a rebuild leaves out, and refuse if they can go on as a second cluster.
 
     Measured with etcd 3.6: a member that ``--force-new-cluster`` has removed exits as soon as it reaches the
     survivor. A new cluster ID does not stop the old members.
 
     Args:
         survivor: the node that keeps the cluster ID, or empty if a new cluster is created.
+        listed: the number of members according to stored data, in case no member answers.
     """
     state = request.state
     names, gone = _absent(request)
-    if not gone:
+    voters = max(len(state.voters), 1) if state.members_known else listed or len(state.nodes)
+
+    outside = 0 if state.members_known else listed - max(len(state.nodes), len(state.rows))
+    if outside > 0:
+        gone += outside
+        names = ", ".join(filter(None, (names, f"{plural(outside, 'member')} outside this profile")))
+    if not names:
         return
 
     yield warning(f"unreachable nodes keep their old data: {names}")
 
-    voters = max(len(state.voters), len(state.nodes))
     command = Command("replace-member")
     if gone < quorum_of(voters):
         yield effect(f"{names} alone cannot elect a leader: run {command} once they are back")
-    elif survivor:
-        yield warning(
-            f"start {names} only while {survivor} runs and they can reach it: it rejects them. "
-            "Otherwise they elect a leader and serve as a second cluster"
-        )
-        yield effect(f"once they are back, run {command}")
-    else:
-        yield warning(
-            f"{names} can elect a leader and then serve the old data at the old addresses. "
-            f"Keep them off the network until etcd is disabled there, then run {command}"
-        )
+        return
+
+    unless = f", unless they reach {survivor} first" if survivor else ""
+    yield harm(
+        Risk.SECOND_CLUSTER,
+        f"{names} can elect a leader and serve the old data as a second cluster{unless}: "
+        "make their hosts reachable, or else keep them off the network until etcd is disabled there",
+    )
+    yield effect(f"once they are back, run {command}")
 
 
-def tools_can_bump(provider: Provider, names: Sequence[str]) -> bool | Unknown:
-    """Return whether the restore tools of all these nodes have ``--bump-revision``."""
-    return attempt(lambda: all(parallel("tools", data_of(provider).can_bump, names)))
+def bump_beyond(revision: int, state: ClusterState, held: Mapping[str, StoredData]) -> int:
+    """Return the bump that takes a revision far beyond the cluster's, which earlier bumps have raised."""
+    seen = [status.revision for status in state.answers]
+    seen += (data.latest_revision for data in held.values())
+    if state.data_loss is not None:
+        seen.append(state.data_loss.revision)
 
-
-def bump_note(is_bumped: bool | Unknown) -> Note:
-    """Say whether clients with watches will notice the new data. The summary checks the revision again."""
-    if isinstance(is_bumped, Unknown):
-        reason = sanitize(is_bumped.reason, 200)
-        text = f"not checked: whether the restore tool has --bump-revision ({reason}); the summary will tell"
-        return warning(text, topic=Topic.UNCERTAIN_BUMP)
-    if not is_bumped:
-        text = "the revision is not bumped, as the restore tool is too old: restart all clients with watches"
-        return warning(text, topic=Topic.UNCERTAIN_BUMP)
-
-    text = "the revision is bumped (--bump-revision --mark-compacted), so that watchers notice"
-    return effect(text, topic=Topic.UNCERTAIN_BUMP)
+    ahead = max(0, max(seen, default=0) - revision)
+    return REVISION_BUMP * (1 + round(ahead / REVISION_BUMP))
 
 
 def held_data(provider: Provider, pairs: Sequence[Pair]) -> dict[str, StoredData]:
@@ -235,7 +245,7 @@ def archive_others_steps(request: Request, others: Sequence[Node], *, is_fenced:
         is_fenced: whether the operator has disabled etcd on these nodes, so that all steps may fail.
     """
     spare_votes = quorum_to_elect(request.state) - 1 - _absent(request).size
-    # If the absent nodes alone are a quorum, the review has warned of it.
+    # If the absent nodes alone are a quorum, the operator has accepted that risk.
     tolerated = None if is_fenced or spare_votes < 0 else spare_votes
 
     names = tuple(node.name for node in others)
@@ -358,4 +368,7 @@ def _restore_step(request: Request, node: Node, args: RestoreNode, new_cluster_i
     )
 
 
+BUMPED = effect(
+    "the revision is bumped and marked as compacted, so that watchers notice", topic=Topic.UNCERTAIN_BUMP
+)
 RESTART_WATCHERS = task("restart all clients with watches: revisions may repeat", topic=Topic.WATCHERS)

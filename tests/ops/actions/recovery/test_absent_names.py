@@ -23,7 +23,7 @@ def notes(*lost: int) -> str:
 
 def test_members_and_hosts_are_not_one_list() -> None:
     assert "keep their old data: n2, n3 (unreachable hosts: etcd2, etcd3)" in notes(2, 3)
-    assert "serve as a second cluster" in notes(2, 3)
+    assert "serve the old data as a second cluster" in notes(2, 3)
 
 
 def test_one_lost_host_is_no_quorum() -> None:

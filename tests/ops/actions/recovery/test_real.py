@@ -17,9 +17,9 @@ from etcdtui.model.cluster import RunState
 from etcdtui.model.releases.versions import Version, force_new_cluster_is_safe, parse_version
 from etcdtui.model.state.membership import cluster_id, member_id
 from etcdtui.model.wire import encode
-from etcdtui.ops.arguments.recovery import REVISION_BUMP
+from etcdtui.ops.arguments.recovery import REVISION_BUMP, RestoreNode
 from etcdtui.ops.engine.executors import EXECUTORS
-from etcdtui.ops.engine.plan import Outcome, Plan
+from etcdtui.ops.engine.plan import Outcome, Plan, all_args
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.local.provider import LocalProvider
 from etcdtui.providers.offline import sole_member
@@ -29,6 +29,10 @@ from tests.providers.local.support import etcdctl, node
 from tests.support.consoles import cluster, console, cut_off, do, done, prepare, ready
 from tests.support.tools import OLD_TOO, release
 from tests.support.waiting import wait_until
+
+
+def refusing(session: Session, plan: Plan) -> set[str]:
+    return {verdict.check.name for verdict in session.verdicts(plan) if not verdict.ok}
 
 
 @pytest.mark.timeout(120)
@@ -52,11 +56,22 @@ def test_snapshot_becomes_a_new_cluster_on_the_same_nodes(tmp_path: Path, versio
         assert new.cluster_id == plan.founds != old.cluster_id
         assert {m.id for m in new.members}.isdisjoint(m.id for m in old.members)
         assert [value(provider, name) for name in ("n1", "n2", "n3")] == ["blue"] * 3
+        assert min(status.revision for status in new.answers) > REVISION_BUMP
         assert len(list((tmp_path / "c" / "aside").iterdir())) == 3
         # The session continues with the new cluster, and no interrupted plan is left.
         assert session.changes.interrupted() == ()
         ready(session)
         assert do(session, "compact", keep=0).outcome is Outcome.DONE
+
+        # The same bump would repeat the revisions since the first restore.
+        again = prepare(session, "restore", options={"snapshot": file})
+        assert {restore.bump for restore in all_args(again.steps, RestoreNode)} == {2 * REVISION_BUMP}
+        assert refusing(session, again) == {"quorum-after-loss"}
+
+        etcdctl(provider, "user", "add", "root:secret")
+        etcdctl(provider, "auth", "enable")
+        opening = prepare(session, "restore", options={"snapshot": file})
+        assert "access-kept" in refusing(session, opening)
 
 
 @pytest.mark.timeout(240)
@@ -249,13 +264,32 @@ def test_members_that_join_after_a_recovery_have_every_key(tmp_path: Path, versi
         done(do(session, "recover-quorum", "n3", override=NAME))
         assert ready(session, 1).cluster_id == old
         # The revision is bumped, so watchers that saw a later revision still receive new events.
-        data = provider.data._data("n3")
-        jumps = bool(data.bump_flags(data.find_tool().path, REVISION_BUMP))
-        assert (session.state().answers[0].revision > REVISION_BUMP) == jumps
+        assert session.state().answers[0].revision > REVISION_BUMP
         result = do(session, "scale", voters=3)
         assert "3 members hold the same data" in done(result).message
         for name in provider.node_names():
             assert [value(provider, name, f"key{number}".encode()) for number in range(3)] == ["x"] * 3
+
+
+@pytest.mark.timeout(120)
+def test_recovery_from_an_older_node_needs_consent_to_the_loss(tmp_path: Path) -> None:
+    with cluster(tmp_path / "c", 3) as provider, console(provider, tmp_path) as session:
+        ready(session)
+        done(do(session, "stop-node", "n3"))
+        etcdctl(provider, "put", "color", "blue")
+        assert value(provider, "n1") == "blue"
+        for name in ("n1", "n2"):
+            provider.plan_kill(name).run()
+        shutil.rmtree(tmp_path / "c/n2")
+
+        def losses(name: str) -> list[str]:
+            plan = prepare(session, "recover-quorum", options={"node": name})
+            return [verdict.reason for verdict in session.verdicts(plan) if verdict.loses_data]
+
+        assert losses("n3") == [
+            "n1 has 1 write that n3 lacks, which would be lost: to keep them, recover from n1"
+        ]
+        assert not losses("n1")
 
 
 def append_torn_entry(node_dir, data):
@@ -319,7 +353,7 @@ def test_survivor_with_a_truncated_wal_is_recovered(tmp_path: Path, version: str
 @pytest.mark.timeout(120)
 @pytest.mark.parametrize("version", OLD_TOO)
 def test_cluster_whose_members_have_changed_is_recovered(tmp_path: Path, version: str) -> None:
-    """A restore with the old cluster ID would not know about the added member."""
+    """The old cluster ID is only kept if the added member is rejected as removed."""
     same = force_new_cluster_is_safe(parse_version(release(version)) or Version())
     with cluster(tmp_path / "c", 1, version) as provider, console(provider, tmp_path) as session:
         ready(session, 1)
@@ -330,6 +364,7 @@ def test_cluster_whose_members_have_changed_is_recovered(tmp_path: Path, version
         assert value(provider, "n1") == "blue"
         provider.plan_kill("n2").run()
         wait_until(lambda: len(session.fresh(3).answers) == 1, "one is gone")
+        before = provider.inspect_data("n1")
         plan = prepare(session, "recover-quorum", options={"node": "n1"})
         assert (
             any(text.startswith("afterwards the cluster has the same ID") for text in plan.consequences)
@@ -339,10 +374,18 @@ def test_cluster_whose_members_have_changed_is_recovered(tmp_path: Path, version
         new = ready(session, 1).cluster_id
         assert (new == old) == same and plan.founds == (None if same else new)
         assert value(provider, "n1") == "blue"
+        assert session.fresh(3).answers[0].revision > REVISION_BUMP
+        if same:
+            assert [member.id for member in session.state().members] == [before.member_id]
+            assert {member for member, _ in before.peers} <= {
+                before.member_id,
+                *provider.inspect_data("n1").removed,
+            }
         provider.stop_node("n1", 10)
         wait_until(lambda: not session.fresh(3).answers, "it is down")
         done(do(session, "start-node", "n1"))
         assert ready(session, 1).cluster_id == new
+        assert "2 members hold the same data" in done(do(session, "scale", voters=2)).message
 
 
 @pytest.mark.timeout(120)

@@ -240,16 +240,19 @@ def test_recovery_compares_the_archive_of_an_emptied_node(state, survivor, n2, i
     assert warning in text if warning else not text
 
 
-def test_recovery_from_an_unread_survivor_says_that_the_loss_is_unknown():
-    needs_consent, text = judged(RECOVERY, Copies(Disks(n3=EMPTY), ONLY_N1, n1=UNREAD, n2=copy(150)))
-    assert not needs_consent
+@pytest.mark.parametrize(("index", "is_newer"), [(150, True), (90, False)])
+def test_recovery_from_an_unread_survivor_says_that_the_loss_is_unknown(index, is_newer):
+    needs_consent, text = judged(RECOVERY, Copies(Disks(n3=EMPTY), ONLY_N1, n1=UNREAD, n2=copy(index)))
+    assert needs_consent == is_newer
     assert text.startswith("unknown: n2 may have writes that n1 lacks")
 
 
 @pytest.mark.parametrize(
     ("other", "is_refused"),
     [
-        pytest.param(copy(150), False, id="the same cluster"),
+        pytest.param(copy(150), True, id="newer"),
+        pytest.param(copy(100), False, id="as new"),
+        pytest.param(copy(90), False, id="older"),
         pytest.param(copy(150, founded=AFTER), True, id="restored since"),
         pytest.param(
             replace(copy(150), data=replace(copy(150).data, removed=(1,))), True, id="recovered since"
@@ -257,7 +260,7 @@ def test_recovery_from_an_unread_survivor_says_that_the_loss_is_unknown():
         pytest.param(copy(90, founded=AFTER), False, id="restored, without writes of its own"),
     ],
 )
-def test_recovery_needs_consent_to_drop_the_writes_of_another_cluster(other, is_refused):
+def test_recovery_needs_consent_to_drop_the_writes_of_another_node(other, is_refused):
     needs_consent, _ = judged(RECOVERY, Copies(Disks(n3=EMPTY), ALL_DOWN, n1=copy(100), n2=other))
     assert needs_consent == is_refused
 

@@ -5,14 +5,16 @@ from dataclasses import replace
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any, cast
+from unittest.mock import patch
 
 import pytest
 
 from etcdtui.errors import NotOffered, UsageError
-from etcdtui.model.cluster import ClusterState, RunState, State
+from etcdtui.model.cluster import ClusterState, Node, RunState, State
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.rules import manual_of
 from etcdtui.model.notes import NoteKind, StepResult, Topic
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.actions.recovery import actions
 from etcdtui.ops.arguments.recovery import REVISION_BUMP
 from etcdtui.ops.engine.action import Request
@@ -22,6 +24,7 @@ from etcdtui.ops.engine.records import last_seen
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.recovery import steps
+from etcdtui.ops.shared.recovery.authentication import authentication_notes
 from etcdtui.ops.shared.recovery.v2_keys import V2Transfer
 from etcdtui.providers.capabilities import is_managed
 from etcdtui.providers.offline.data_dir import StoredData
@@ -174,15 +177,56 @@ def test_review_warns_about_unreachable_members() -> None:
     assert said(seen(3)) == ""
     assert "n3 alone cannot elect a leader" in said(hidden(seen(3, down=(3,)), 3))
     two = hidden(seen(3, down=(2, 3)), 2, 3)
-    assert "start n2, n3 only while n1 runs" in said(two, "n1")
+    assert "as a second cluster, unless they reach n1 first" in said(two, "n1")
     assert "once they are back, run `etcdtui replace-member`" in said(two, "n1")
-    assert "n2, n3 can elect a leader and then serve the old data" in said(two)
+    assert "n2, n3 can elect a leader and serve the old data" in said(two)
     # Without a member list, the cluster size comes from the nodes, not from the responding members.
     assert "n3 alone cannot" in said(replace(hidden(seen(3, down=(2, 3)), 3), members_known=False))
     rows = tuple(replace(row, node=None) if row.name == "n3" else row for row in seen(3).rows)
     shot = replace(seen(3), rows=rows, nodes=seen(3).nodes[:2])
     assert steps.unmanaged_members(asked(shot)) == {"n3": True}
     assert "keep their old data: n3" in said(shot)
+
+
+def test_only_a_quorum_of_absent_members_refuses_a_rebuild() -> None:
+    def risks(state: ClusterState, listed: int = 0) -> set[Risk | None]:
+        return {note.risk for note in steps.absent_notes(asked(state), listed=listed)} - {None}
+
+    two = hidden(seen(3, down=(2, 3)), 2, 3)
+    assert risks(two) == {Risk.SECOND_CLUSTER}
+    assert not risks(hidden(seen(3, down=(3,)), 3))
+
+    # Spare hosts have no vote, whether they can be reached or not.
+    spares = [Node(f"spare{number}", RunState.STOPPED) for number in (1, 2)]
+    assert risks(replace(two, nodes=(*two.nodes, *spares))) == {Risk.SECOND_CLUSTER}
+    assert not risks(replace(seen(1), nodes=(*seen(1).nodes, replace(spares[0], unreachable=True))))
+
+    # The profile has one host, and only the stored data knows of the others.
+    alone = replace(seen(1, down=(1,)), members_known=False)
+    assert risks(alone, listed=3) == {Risk.SECOND_CLUSTER}
+    assert not risks(alone, listed=1)
+
+
+@pytest.mark.parametrize(("current", "bumps"), [(900, 1), (REVISION_BUMP + 50, 2), (3 * REVISION_BUMP, 4)])
+def test_bump_passes_the_revisions_of_earlier_bumps(current: int, bumps: int) -> None:
+    held = {"n1": StoredData("/data", member_id=1, revision=current)}
+    assert steps.bump_beyond(100, DOWN, held) == bumps * REVISION_BUMP
+
+
+@pytest.mark.parametrize(
+    ("stored", "has_login", "is_refused"),
+    [(True, False, True), (False, True, False), (None, True, True), (None, False, False)],
+)
+def test_snapshot_without_authentication_is_refused_on_any_sign_of_a_login(
+    stored: bool | None, has_login: bool, is_refused: bool
+) -> None:
+    """The cluster is down. Without readable data, only the profile shows that it had authentication."""
+    held = {} if stored is None else {"n1": StoredData("/data", member_id=1, has_authentication=stored)}
+    request = asked(seen(3, down=(1, 2, 3), leader=0))
+    with patch.object(type(request.provider.observer), "etcd_user", return_value=has_login or None):
+        risks = [note.risk for note in authentication_notes(request, held, is_kept=False)]
+        assert not any(note.risk for note in authentication_notes(request, held, is_kept=True))
+    assert risks == ([Risk.OPEN_ACCESS] if is_refused else [])
 
 
 def test_scaling_back_is_suggested_only_if_enough_nodes_are_reachable() -> None:
