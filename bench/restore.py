@@ -72,7 +72,7 @@ class Cluster:
         for data in self._data[1:]:
             (data / "member/snap/db").unlink()
         with tempfile.TemporaryDirectory(dir=self._root) as directory:
-            return self.etcdtui("salvage", "--directory", directory, "m0")
+            return self.etcdtui("salvage", "--accept-data-loss", "--directory", directory, "m0")
 
     def restore_with_script(self, *scp_flags: str) -> float:
         starts = [self._process(n).cmdline() for n in ssh.HOSTS]

@@ -107,7 +107,7 @@ def salvage(cluster: Cluster) -> None:
     for member in cluster.members:
         cluster.engine(member, "start")
     wait_until(lambda: "salvage" in cluster.run("diagnose", code=None), timeout=90, pause=0.3)
-    cluster.act("salvage", cluster.members[0].node)
+    cluster.act("salvage", cluster.members[0].node, "--accept-data-loss")
     assert owners(cluster) == {str(cluster.layout.owner)}
     cluster.survives_down_and_up("salvaged")
 

@@ -165,7 +165,7 @@ def test_salvage(large):
         machine.run("rm", DATABASE)
     large.stays_dead(damaged)
     damaged.run("dd", "if=/dev/zero", f"of={DATABASE}", "bs=4096", "count=2", "conv=notrunc")
-    large.run("salvage", damaged.name)
+    large.run("salvage", damaged.name, "--accept-data-loss")
     large.check()
     assert large.has_last_write(damaged)
 

@@ -128,6 +128,11 @@ def test_cluster_is_never_split_whatever_is_left_of_the_local_member(tmp_path):
             replace(cluster, procs=[own]).wait_healthy()
             assert_refused("restore", snapshot)
 
+            # The other host may only be off.
+            other.kill()
+            done = cli.here("restore", snapshot, "here", "--yes", "--waive", "quorum-after-loss")
+            assert done.returncode == REFUSED and "the snapshot lists 2" in done.stdout + done.stderr
+
 
 @pytest.mark.slow
 def test_same_host_over_ssh_shares_the_lock_and_is_listed_once(tmp_path, monkeypatch):
