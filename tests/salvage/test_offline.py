@@ -11,7 +11,7 @@ import sys
 import pytest
 
 from etcdtui.etcd.salvage.pages import write_database
-from etcdtui.etcd.salvage.store import revision_key
+from etcdtui.etcd.salvage.store import BUCKETS, revision_key
 from etcdtui.model.wire import encode
 from etcdtui.ops.shared.backups import snapshots
 from tests.cli.command import one_line
@@ -95,17 +95,34 @@ def test_partial_result_says_so_and_recommends_a_better_backup(samples, cli, tmp
     snapshots.origin_file(backup).write_text(json.dumps(origin | figures))
 
     (data_dir / "member/snap/db").unlink()
-    command = ("salvage", str(data_dir), "--to", str(tmp_path / "partial.db"))
-    refused = cli(*command)
-    assert refused.returncode == 3 and "has lost its authentication" in refused.stderr
-    assert not (tmp_path / "partial.db").exists()
-
-    result = cli(*command, "--waive", "access-kept")
+    result = cli("salvage", str(data_dir), "--to", str(tmp_path / "partial.db"))
     assert result.returncode == 1
     assert result.stdout.startswith("may be incomplete: ")
     assert "deleted keys may be back" in result.stdout
     assert f"the backup {backup}" in result.stdout and "is recommended" in result.stdout
     assert read_values(tmp_path / "partial.db")
+
+
+@pytest.mark.parametrize("has_root", [True, False])
+def test_result_without_its_authentication_is_only_written_with_a_waiver(cli, tmp_path, has_root):
+    record = encode((1, b"key"), (2, 2), (3, 2), (4, 1), (5, b"value"))
+    buckets = {name: [] for name in BUCKETS} | {
+        b"key": [(revision_key(2), record)],
+        b"auth": [(b"authEnabled", b"\1")],
+        b"authUsers": [(b"root", encode((1, b"root"), (2, b"hash"), (3, b"root")))] if has_root else [],
+    }
+    (tmp_path / "data").mkdir()
+    with (tmp_path / "data/db").open("wb") as stream:
+        write_database(stream, buckets)
+
+    output = tmp_path / "rescued.db"
+    command = ("salvage", str(tmp_path / "data/db"), "--to", str(output))
+    result = cli(*command)
+    assert output.exists() == has_root
+    if not has_root:
+        assert result.returncode == 3 and "has lost its authentication" in result.stderr
+        cli(*command, "--waive", "access-kept")
+        assert output.exists()
 
 
 def test_undelete_reads_a_damaged_snapshot_and_says_what_it_skipped(samples, cli, tmp_path):
