@@ -10,12 +10,14 @@ from etcdtui.etcd.storage.wal import CommitRecord
 from etcdtui.model.cluster import RunState
 from etcdtui.model.notes import Topic
 from etcdtui.model.state.unfinished import OperationRecord
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.actions.recovery import actions
 from etcdtui.ops.actions.recovery.take_over import plan_take_over
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.plan import Check
+from etcdtui.ops.engine.plan import Check, notes_of
 from etcdtui.ops.shared.recovery.steps import pairs_of
 from etcdtui.providers.offline.data_dir import StoredData
+from etcdtui.providers.offline.sole_member import SoleMember
 from tests.ops.reviews import evaluate
 from tests.ops.worlds import ManagingProvider, PlanningProvider, simple
 
@@ -80,3 +82,18 @@ def test_take_over_is_no_plain_success_while_the_cluster_is_down(down, dismiss, 
     state = replace(simple(3, down=down), unfinished=(record,))
     plan = plan_take_over(Request(state, ManagingProvider(), options={"dismiss": dismiss}))
     assert any(note.topic is Topic.INCOMPLETE for note in plan.notes) is is_incomplete
+
+
+@pytest.mark.parametrize("is_damaged", [True, False])
+def test_damage_that_hides_entries_of_the_survivor_needs_consent(is_damaged):
+    pairs = pairs_of(Request(simple(3, down=(1, 2, 3)), PlanningProvider()))
+    data = StoredData("/data", 1, 1, raft_term=2, raft_index=9, committed=9, is_wal_damaged=is_damaged)
+    notes = actions._writes_lost_by_recovery({"n1": data}, pairs, pairs[0])
+    assert (Risk.DATA_LOSS in {note.risk for note in notes}) is is_damaged
+
+
+@pytest.mark.parametrize(("tool", "risks"), [("", {Risk.MISSED_EVENTS}), ("etcdutl", set())])
+def test_recovery_that_cannot_raise_the_revision_is_refused(tool, risks):
+    request = Request(simple(1, down=(1,)), PlanningProvider())
+    notes = notes_of(actions._sole_member_notes(request, request.state.nodes[0], (), SoleMember(tool), None))
+    assert {note.risk for note in notes} - {None} == risks
