@@ -117,18 +117,23 @@ def test_recovery_knows_members_that_are_only_in_the_wal(tmp_path: Path, version
             wait_healthy(provider)
         etcdctl(provider, "put", "color", "blue")
         if added:
-            etcdctl(provider, "member", "add", "late", "--learner", "--peer-urls=http://127.0.0.1:1")
+            command = ("member", "add", "late", "--learner", "--peer-urls=http://127.0.0.1:1", "-w", "json")
+            late = json.loads(etcdctl(provider, *command))["member"]["ID"]
         provider.plan_kill("n1").run()
         assert read_file(tmp_path / "n1/member/snap/db").members == int(added)
         result = provider.check_force_new("n1", "a")
-        # A restore with the old cluster ID would not reject the added member, which could overwrite its data.
-        assert bool(result.tool and result.new_cluster_id is None) != added
+        assert result.tool and (added or result.new_cluster_id is None)
         provider.plan_archive("n1", "a").run()
         provider.plan_copy("n1", "a").run()
         provider.start_node("n1")
         wait_healthy(provider)
         assert etcdctl(provider, "get", "color", "--print-value-only").strip() == "blue"
         assert len(etcdctl(provider, "member", "list").splitlines()) == 1
+
+        # With the old cluster ID, the added member could overwrite the data unless it is rejected.
+        if added and result.new_cluster_id is None:
+            provider.stop_node("n1", 10)
+            assert late in provider.inspect_data("n1").removed
 
 
 def _content(directory: Path) -> dict[str, bytes]:
