@@ -90,7 +90,7 @@ def test_stopped_tls_member_is_restored(tmp_path):
         succeed(cli("snapshot", "save", snapshot))
         succeed(cli("put", "key", "later"))
         succeed(cli("kill", "n1", *FORCED))
-        assert "If there are others, add --ssh" in cli("restore", snapshot, "here", "--dry-run").stdout
+        assert "the snapshot lists none" in cli("restore", snapshot, "here", "--dry-run").stdout
         # etcd refuses to start if a variable repeats one of its flags.
         succeed(cli("restore", snapshot, *FORCED, ETCD_NAME="leaked"))
         assert succeed(cli("get", "key")) == "key\nsaved\n"
@@ -127,6 +127,11 @@ def test_cluster_is_never_split_whatever_is_left_of_the_local_member(tmp_path):
             (tmp_path / "etcd.pid").write_text(f"{own.pid}\n")
             replace(cluster, procs=[own]).wait_healthy()
             assert_refused("restore", snapshot)
+
+            # The other host may only be off.
+            other.kill()
+            done = cli.here("restore", snapshot, "here", "--yes", "--waive", "quorum-after-loss")
+            assert done.returncode == REFUSED and "the snapshot lists 2" in done.stdout + done.stderr
 
 
 @pytest.mark.slow

@@ -16,7 +16,7 @@ from pathlib import Path
 
 from etcdtui import paths
 from etcdtui.debug_log import suppress
-from etcdtui.errors import UsageError
+from etcdtui.errors import UsageError, os_errors
 from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.ops.arguments.backups import DeleteCachedSnapshot
 from etcdtui.ops.arguments.recovery import CopyData, RestoreNode, SaveV2Keys
@@ -212,7 +212,15 @@ def _delete_unused(cache: Path, plans: PlanStore) -> None:
         if not plans.problems:
             files = {file for name in needed for file in v2_file.all_files(cache / name)}
             for path in set(cache.iterdir()) - files:
-                path.unlink(missing_ok=True)
+                _delete(path)
+
+
+def _delete(copy: Path) -> None:
+    """Delete a copy and the files beside it. For a link from `delete_with_plan`, delete its target first."""
+    copies = [copy.readlink(), copy] if copy.is_symlink() and copy.readlink().name == copy.name else [copy]
+    for each in copies:
+        for file in v2_file.all_files(each):
+            file.unlink(missing_ok=True)
 
 
 def _copy_names(plan: Plan) -> list[str]:
@@ -227,10 +235,23 @@ def forget_steps(path: Path) -> tuple[Step, ...]:
     return (Step.of(DeleteCachedSnapshot(path.name), title, f"delete {path}"),)
 
 
+def delete_with_plan(path: Path) -> tuple[Step, ...]:
+    """Give a plain snapshot in any directory the lifetime of a cached copy, and return its `forget_steps`."""
+    link = paths.snapshot_cache_dir() / path.name
+    _lock(link)
+    if link != path:
+        with os_errors(SnapshotError, link):
+            if link.is_symlink() and link.readlink() != path:
+                _delete(link)
+            with suppress(FileExistsError):
+                link.symlink_to(path)
+    title = f"delete the copy of {path.name} on this machine"
+    return (Step.of(DeleteCachedSnapshot(path.name), title, f"delete {path}"),)
+
+
 @executor(DeleteCachedSnapshot)
 def _delete_copy(args: DeleteCachedSnapshot, _context: Context) -> str:
     copy = paths.snapshot_cache_dir() / Path(args.name).name
-    for path in v2_file.all_files(copy):
-        with suppress(OSError):
-            path.unlink()
+    with suppress(OSError):
+        _delete(copy)
     return f"{copy}: deleted"
