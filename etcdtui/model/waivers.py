@@ -18,6 +18,8 @@ class Risk(StrEnum):
     OTHER_CLUSTER = "snapshot-of-cluster"
     UNVERIFIED_SNAPSHOT = "snapshot-is-intact"
     """A snapshot may be damaged, or may have a corrupt member's data."""
+    CORRUPT_SOURCE = "no-corrupt-alarm"
+    """The data of a member that etcd has found corrupt would become the data of all."""
     MISSED_EVENTS = "watchers-notice"
     """Revisions may repeat, so that watchers miss writes without an error."""
     UNINTENDED_KEYS = "keys-as-intended"

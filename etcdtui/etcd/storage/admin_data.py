@@ -5,11 +5,11 @@ from pathlib import Path
 from typing import NamedTuple
 
 from etcdtui.errors import NodeError, os_errors
-from etcdtui.etcd.storage.database import DAMAGED, local_file, read_root
+from etcdtui.etcd.storage.database import DAMAGED, Tree, local_file, read_root
 from etcdtui.model import wire
 
 _ALARM_TYPES = {1: "NOSPACE", 2: "CORRUPT"}
-_ALARM_TYPE, _USER_ROLES = 2, 3
+_ALARM_MEMBER, _ALARM_TYPE, _USER_ROLES = 1, 2, 3
 """Field numbers in etcdserverpb.AlarmMember and authpb.User."""
 
 
@@ -34,6 +34,14 @@ def read_admin_data(path: Path) -> AdminData:
     except DAMAGED as error:
         raise NodeError(f"{path} is damaged or not a snapshot: {error}", "use another one") from None
     return AdminData(kinds, roles if auth.get(b"authEnabled") == b"\1" else None)
+
+
+def corrupt_members(root: Tree) -> tuple[int, ...]:
+    """Return the IDs that the CORRUPT alarms of a database name. Raises one of `DAMAGED`."""
+    bucket = root.bucket(b"alarm")
+    alarms = [wire.decode(key) for key, _, _ in bucket.items()] if bucket else []
+    corrupt = (alarm for alarm in alarms if _ALARM_TYPES.get(alarm.get(_ALARM_TYPE, 0)) == "CORRUPT")
+    return tuple(alarm.get(_ALARM_MEMBER, 0) for alarm in corrupt)
 
 
 def _roles(user: bytes) -> tuple[str, ...]:

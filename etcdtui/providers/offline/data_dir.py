@@ -20,6 +20,7 @@ from typing import NamedTuple, Protocol
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, file_errors, os_errors
 from etcdtui.etcd.storage.access import has_authentication
+from etcdtui.etcd.storage.admin_data import corrupt_members
 from etcdtui.etcd.storage.database import (
     BLOCK,
     DAMAGED,
@@ -119,6 +120,8 @@ class StoredData:
     is_wal_damaged: bool = False
     """Whether damage hides the entries after `raft_index`. Only the end of the WAL is examined."""
     has_authentication: bool = False
+    corrupt: tuple[int, ...] = ()
+    """The IDs of the members that a CORRUPT alarm in the database names."""
 
     @property
     def latest_revision(self) -> int:
@@ -334,7 +337,9 @@ def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> Stored
         stored = _open(files, DATABASE, size)
         database = read_database(stored)
         absent = _absent_members(stored)
-        needs_login = has_authentication(read_root(stored)[0])
+        root, _ = read_root(stored)
+        needs_login = has_authentication(root)
+        corrupt = corrupt_members(root)
         is_database = False
 
         if wal_members and raft_index > database.applied:
@@ -378,6 +383,7 @@ def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> Stored
         clock_offset=files.clock_offset,
         is_wal_damaged=is_wal_damaged,
         has_authentication=needs_login,
+        corrupt=corrupt,
     )
 
 

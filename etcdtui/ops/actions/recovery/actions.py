@@ -53,7 +53,7 @@ from etcdtui.ops.shared.recovery import (
     executors,  # noqa: F401  # registers them
 )
 from etcdtui.ops.shared.recovery import steps as recovery_steps
-from etcdtui.ops.shared.recovery.alarms import CLEAR_ALARMS, alarm_notes
+from etcdtui.ops.shared.recovery.alarms import CLEAR_ALARMS, alarm_notes, survivor_notes
 from etcdtui.ops.shared.recovery.authentication import authentication_notes
 from etcdtui.ops.shared.recovery.restore_source import RestoreSource, restore_source
 from etcdtui.ops.shared.recovery.scale_back import scale_back_task
@@ -446,6 +446,7 @@ def plan_recover_quorum(request: Request) -> Plan:
             request, name if recovery.keeps_id else "", recovery_steps.stored_members(held)
         ),
         *_writes_lost_by_recovery(held, pairs, chosen, state.data_loss),
+        *survivor_notes(state, held, node.name),
         *recovery.notes,
         _OUTAGE,
     )

@@ -1,8 +1,9 @@
 """Clears the alarms that come with restored or recovered data. etcd stores its alarms in the database."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 
 from etcdtui.errors import NotPermitted
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note, StepResult, Topic, effect, harm, warning
 from etcdtui.model.settings.values import DEFAULT_QUOTA
 from etcdtui.model.state.space import is_unusable_quota
@@ -16,6 +17,7 @@ from etcdtui.ops.shared.backups.snapshots import Origin
 from etcdtui.ops.shared.maintenance.checks import QUOTA_FULL_PERCENT
 from etcdtui.ops.shared.maintenance.executors import running_quota, voter
 from etcdtui.ops.shared.maintenance.steps import current_revision
+from etcdtui.providers.offline.data_dir import StoredData
 
 CLEAR_ALARMS = Step.of(
     ClearAlarms(),
@@ -38,6 +40,18 @@ def alarm_notes(kinds: Collection[str], origin: Origin | None = None) -> Iterato
     elif "CORRUPT" in kinds:
         text = "the snapshot has a CORRUPT alarm, and may be of the corrupt member: use an earlier snapshot"
         yield harm(Risk.UNVERIFIED_SNAPSHOT, text)
+
+
+def survivor_notes(state: ClusterState, held: Mapping[str, StoredData], node: str) -> Iterator[Note]:
+    """Refuse to recover from a member that a CORRUPT alarm names."""
+    corrupt = {alarm.member_id for alarm in state.alarms or () if alarm.kind == "CORRUPT"}
+    corrupt.update(member for data in held.values() for member in data.corrupt)
+
+    row = state.row_of_node(node)
+    member = held[node].member_id if node in held else row and row.member_id
+    if member in corrupt:
+        text = f"a CORRUPT alarm names {sanitize(node)}, so its data may be wrong"
+        yield harm(Risk.CORRUPT_SOURCE, f"{text}: recover from another node, or restore a snapshot")
 
 
 @executor(ClearAlarms)

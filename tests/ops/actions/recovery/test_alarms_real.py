@@ -5,6 +5,7 @@ import contextlib
 import pytest
 
 from etcdtui.errors import Refused
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.engine.consent import Consent
 from etcdtui.ops.engine.plan import Outcome
 from tests.providers.local.support import etcdctl
@@ -87,6 +88,26 @@ def test_recovered_survivor_does_not_keep_the_alarm_of_a_lost_member(tmp_path):
         wait_until(lambda: session.fresh(5).leader_id is None, "no leader")
         done(do(session, "recover-quorum", override=provider.name))
         assert session.writer(ready(session, 1).leader_id).put(b"again", b"1", 20)
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(120)
+def test_recovery_from_the_member_that_a_corrupt_alarm_names_is_refused(tmp_path):
+    def risks(node):
+        return [note.risk for note in prepare(session, "recover-quorum", options={"node": node}).notes]
+
+    with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
+        state = ready(session)
+        raise_alarm(state.find("n1").endpoint, state.find("n1").member_id, "CORRUPT")
+        for name in ("n2", "n3"):
+            provider.plan_stop(name).run()
+        wait_until(lambda: session.fresh(5).leader_id is None, "no leader")
+        assert Risk.CORRUPT_SOURCE in risks("n1")
+
+        provider.plan_stop("n1").run()
+        wait_until(lambda: not session.fresh(5).answers, "no answer")
+        assert Risk.CORRUPT_SOURCE in risks("n1")
+        assert Risk.CORRUPT_SOURCE not in risks("n2")
 
 
 @pytest.mark.slow
