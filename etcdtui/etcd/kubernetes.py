@@ -8,6 +8,8 @@ COMPACTION_KEY = b"compact_rev_key"
 """kube-apiserver writes it every five minutes, whatever its ``--etcd-prefix`` is."""
 _RESOURCES = (b"namespaces/", b"masterleases/", b"ranges/", b"pods/")
 """Service registries use ``/registry/`` too, so that prefix alone proves nothing."""
+KEY_PARTS = (COMPACTION_KEY, *_RESOURCES)
+"""`holds_kubernetes` is false for a file without any of them."""
 _MAX_SERVERS = 100
 
 

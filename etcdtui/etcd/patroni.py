@@ -14,7 +14,7 @@ DEFAULT_NAMESPACE = "/service/"
 DEFAULT_RETRY_TIMEOUT = 10
 PAGE_SIZE = 500
 MAX_PAGES = 40
-_MARKER = "/initialize"
+MARKER = "/initialize"
 """Holds PostgreSQL's system identifier. Unlike the leader and member keys, it does not expire."""
 
 
@@ -49,7 +49,7 @@ def search_clusters(reader: EtcdReader, timeout: float, *, with_v2: bool) -> Pat
     deadline = time.monotonic() + timeout
     try:
         for marker in _markers(reader, deadline, errors):
-            for key in (marker, marker.removesuffix(_MARKER.encode()) + b"/config"):
+            for key in (marker, marker.removesuffix(MARKER.encode()) + b"/config"):
                 if time.monotonic() < deadline and (stored := reader.get(key, timeout, serializable=True)):
                     values[key.decode(errors="replace")] = stored.value.decode(errors="replace")
     except EtcdtuiError as error:
@@ -79,6 +79,12 @@ def find_clusters(reader: EtcdReader, timeout: float) -> list[PatroniCluster]:
     return search.clusters
 
 
+def read_leader(reader: EtcdReader, cluster: PatroniCluster, timeout: float) -> str:
+    """Return the name of a cluster's primary in the v3 API; empty if it has none. Raises EtcdError."""
+    stored = reader.get(f"{cluster.prefix}leader".encode(), timeout, serializable=True)
+    return stored.value.decode(errors="replace") if stored else ""
+
+
 def _markers(reader: EtcdReader, deadline: float, errors: list[EtcdtuiError]) -> Iterator[bytes]:
     """Search the default namespace, then all others. Large directories are left until last.
 
@@ -98,7 +104,7 @@ def _markers(reader: EtcdReader, deadline: float, errors: list[EtcdtuiError]) ->
         except NotPermitted as error:
             errors.append(error)
             continue
-        yield from (item.key for item in page.keys if item.key.endswith(_MARKER.encode()))
+        yield from (item.key for item in page.keys if item.key.endswith(MARKER.encode()))
         if page.more:
             last = page.keys[-1].key
             # Postpone the last key's directory if it fills half of the page, or else its first letter.
@@ -115,7 +121,7 @@ def _markers(reader: EtcdReader, deadline: float, errors: list[EtcdtuiError]) ->
 
 def _parse(values: Mapping[str, str], *, is_v2: bool) -> Iterator[PatroniCluster]:
     for key, system_id in sorted(values.items()):
-        path = key.removesuffix(_MARKER)
+        path = key.removesuffix(MARKER)
         if path == key or not system_id.isdecimal():
             continue
         try:

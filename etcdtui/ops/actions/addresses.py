@@ -1,7 +1,7 @@
 """Moves members to new addresses: their settings, their certificates and the member list."""
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from etcdtui.errors import AlreadyDone, CannotPlan, NodeError, UsageError
@@ -14,6 +14,7 @@ from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.state.quorum import quorum_of, quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import split
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.actions.certs.renew import changes_adding_names
 from etcdtui.ops.actions.members import steps as members_steps
 from etcdtui.ops.actions.members.peer_urls import plan_update_peer_urls
@@ -29,15 +30,16 @@ from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.recovery import CheckNewestData, NoQuorum
 from etcdtui.ops.arguments.settings import EndpointsStay, Reconfigure
 from etcdtui.ops.engine.action import Action, Kind, Reach, Request, Scope, WordList, make_plan, option
-from etcdtui.ops.engine.answers import Lift, Pass, Refusal
+from etcdtui.ops.engine.answers import Lift, Pass, Refusal, refusal_of
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.node_data import read_data
 from etcdtui.ops.engine.plan import Plan, Step, checks, wait_step, with_guard
 from etcdtui.ops.engine.plan_migration import notes_of
-from etcdtui.ops.engine.preconditions import Answers, Facts, optional
+from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.safety.service import read_dependents
 from etcdtui.ops.shared.ca_key import CaKeyOption
 from etcdtui.ops.shared.checks.archived_data import require_finished
+from etcdtui.ops.shared.clients.lockout import remote_api_servers
 from etcdtui.ops.shared.maintenance.compare import compare_step
 from etcdtui.ops.shared.reconfigure import NodeChange, Restart, change_steps
 from etcdtui.ops.shared.recovery import steps as recovery_steps
@@ -234,14 +236,21 @@ def _with_endpoint_check(
 
 
 def check_endpoints_stay(facts: Facts) -> Answers:
-    """Refuse if etcd would stop listening on every endpoint of a working dependent."""
+    """Refuse if etcd would stop listening on every endpoint of a working dependent, or if that is unknown."""
     args = facts.arguments(EndpointsStay)
     closed = args.closed
     resolve = on_hosts(facts.provider).resolve_on
 
     dependents = read_dependents(facts.provider, args.nodes)
+    way = f"first add {', '.join(closed.values())} to the --etcd-servers of every API server"
     for node, unknown in dependents.unread.items():
-        yield optional(unknown.about(f"whether an API server depends on {node}"))
+        text = f"it is unknown whether an API server depends on {node} ({unknown.reason})"
+        yield refusal_of(Risk.LOCKOUT, f"{sanitize(text, 400)}: {way}")
+
+    may_cut_off = not dependents.known and not dependents.unread and _serves_on(facts.state, closed)
+    if may_cut_off and not facts.is_diagnosis and (client := remote_api_servers(facts.request)):
+        cause = client.unknown.reason if client.unknown else "their endpoints cannot be read"
+        yield refusal_of(Risk.LOCKOUT, f"this may lock out {client.label} ({cause}): {way}")
 
     for dependent in dependents.known:
         hosts = hosts_of(dependent.endpoints)
@@ -257,6 +266,16 @@ def check_endpoints_stay(facts: Facts) -> Answers:
                 f"{dependent.label} would lose its connection to etcd, because it only uses {urls}",
                 hint=f"first add {with_hosts(urls, moved)} to its --etcd-servers",
             )
+
+
+def _serves_on(state: ClusterState, addresses: Collection[str]) -> bool:
+    """Return whether clients may be using these addresses now. A member that is down has none to lose."""
+    advertising = [
+        row
+        for row in state.rows
+        if row.member and any(host in addresses for host in hosts_of(row.member.client_urls))
+    ]
+    return any(row.reading.answered for row in advertising or state.rows)
 
 
 def _control_plane_tasks(

@@ -6,7 +6,7 @@ from dataclasses import replace
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note, NoteKind, Topic, effect, task, unchecked, warning
 from etcdtui.model.state.dependents import Dependent, Readiness
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import ResetDependents, RestartDependents, WaitForDependents
 from etcdtui.ops.arguments.maintenance import DisarmAlarm
@@ -43,6 +43,10 @@ def with_dependents(plan: Plan, provider: Provider, state: ClusterState, done: S
     nodes += [name for name in started_nodes(steps) if state.node(name) is None]
     answers = read_dependents(provider, nodes)
     plan = _with_unread(plan, state, answers)
+    if replaces_data and provider.control_planes is not None and answers.unread:
+        text = f"an API server on {name_list(answers.unread)} would keep its cache of the old data"
+        stale = warning(f"{text}: restart it yourself", topic=Topic.INCOMPLETE)
+        plan = replace(plan, notes=tuple(dict.fromkeys((*plan.notes, stale))))
     dependents = answers.known
     if not dependents:
         return plan

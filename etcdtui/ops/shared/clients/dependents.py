@@ -7,7 +7,7 @@ from functools import reduce
 
 from etcdtui.errors import EtcdtuiError, NodeError, NotOffered, ProviderError
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.notes import StepResult, task, warning
+from etcdtui.model.notes import StepResult, Topic, task, warning
 from etcdtui.model.state.dependents import Dependent, Readiness, label_of
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.cluster import (
@@ -111,7 +111,7 @@ def _reset(args: ResetDependents, context: Context) -> StepResult:
         except EtcdtuiError as error:
             # A failed step would leave etcd stopped.
             todo = task(f"restart etcd's clients on {node}, which may have cached the old data: {error}")
-            return StepResult(error.message, (warning(error.message), todo))
+            return StepResult(error.message, (warning(error.message, topic=Topic.INCOMPLETE), todo))
 
     return reduce(StepResult.then, parallel("dependents", reset, args.nodes), StepResult(""))
 

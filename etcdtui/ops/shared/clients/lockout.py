@@ -6,10 +6,10 @@ from dataclasses import replace
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.api import EtcdReader
-from etcdtui.etcd.kubernetes import holds_kubernetes
+from etcdtui.etcd.kubernetes import KEY_PARTS, holds_kubernetes
 from etcdtui.etcd.patroni import find_clusters
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.notes import warning
+from etcdtui.model.notes import Topic, task, warning
 from etcdtui.model.settings.effective import is_enabled
 from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.setting import Changes
@@ -24,6 +24,7 @@ from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.engine.plan import Plan, with_guard
 from etcdtui.ops.engine.preconditions import Answers
+from etcdtui.ops.shared.clients.restored_keys import read_restored
 from etcdtui.providers.base import Provider
 from etcdtui.suggestions import Command
 
@@ -55,12 +56,21 @@ def kubernetes_clients(request: Request) -> list[ApiClient]:
     if clients := api_clients(request.provider, state):
         lost = Unknown("its host is unreachable")
         return [*clients, *(ApiClient(node.name, unknown=lost) for node in state.nodes if node.unreachable)]
-    client = ApiClient(endpoints=tuple(row.endpoint for row, _ in state.answering))
-    uses = _read(request, lambda api: holds_kubernetes(api, CALL_TIMEOUT))
+    return [client] if (client := remote_api_servers(request)) else []
+
+
+def remote_api_servers(request: Request) -> ApiClient | None:
+    """Return a placeholder for API servers on other hosts; None if Kubernetes does not use the cluster."""
+    client = ApiClient(endpoints=tuple(row.endpoint for row, _ in request.state.answering))
+    uses = _read(request, _holds_kubernetes)
     if isinstance(uses, Unknown):
         unknown = Unknown(f"it is unknown whether Kubernetes uses this cluster: {uses.reason}")
-        return [replace(client, unknown=unknown)]
-    return [client] if uses else []
+        return replace(client, unknown=unknown)
+    return client if uses else None
+
+
+def _holds_kubernetes(api: EtcdReader) -> bool:
+    return holds_kubernetes(api, CALL_TIMEOUT)
 
 
 def _read[T](request: Request, read: Callable[[EtcdReader], T]) -> T | Unknown:
@@ -149,7 +159,7 @@ def check_gateway(request: Request, changes: Changes) -> Answers:
 
 
 def check_access(lockouts: Sequence[Lockout], hint: str) -> Answers:
-    """Refusal a certain lockout. A possible lockout can be waived."""
+    """Refuse a certain lockout. A possible lockout can be waived."""
     for client, obstacle in lockouts:
         if obstacle.is_certain:
             yield Refusal(f"this would lock out {client.label}: {obstacle.reason}", hint=hint)
@@ -169,13 +179,17 @@ def _describe_possible(client: ApiClient, obstacle: Obstacle) -> str:
 
 
 def with_lockout_risk(plan: Plan, lockouts: Sequence[Lockout]) -> Plan:
-    """Return a restore that needs a waiver, if the users in its snapshot may lock out a client."""
+    """Return a restore that needs a waiver or ends as incomplete, if its users may lock out a client."""
     if not lockouts:
         return plan
 
     reason = _describe_possible(*lockouts[0])
     if plan.new_cluster_id and all(client.unknown for client, _ in lockouts):
         # A cluster that needs a restore can rarely be read, and that must not block its recovery.
-        return replace(plan, notes=(*plan.notes, warning(reason)))
+        has_server = any(client.node for client, _ in lockouts)
+        if not has_server and not read_restored(plan, KEY_PARTS, _holds_kubernetes):
+            return plan
+        todo = task(f"check that the API servers work; if etcd rejects one, run {user_commands()}")
+        return replace(plan, notes=(*plan.notes, warning(reason, topic=Topic.INCOMPLETE), todo))
     steps = with_guard(plan.steps, ClientsKeepAccess(reason))
     return replace(plan, steps=steps, notes=(warning(reason), *plan.notes))

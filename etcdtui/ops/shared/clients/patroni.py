@@ -1,25 +1,37 @@
-"""Warns that Patroni demotes PostgreSQL while etcd has no quorum."""
+"""Warns that Patroni demotes PostgreSQL while etcd has no quorum, and refuses to restore a former primary."""
 
 import shlex
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, Unreachable
 from etcdtui.etcd.api import EtcdReader
-from etcdtui.etcd.patroni import PatroniCluster, PatroniSearch, search_clusters
+from etcdtui.etcd.patroni import (
+    MARKER,
+    PatroniCluster,
+    PatroniSearch,
+    find_clusters,
+    read_leader,
+    search_clusters,
+)
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.notes import Note, NoteKind, Topic, effect, task, unchecked, warning
+from etcdtui.model.notes import Note, NoteKind, Topic, effect, harm, task, unchecked, warning
 from etcdtui.model.releases.versions import may_have_v2_api
 from etcdtui.model.state.quorum import is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import sanitize
+from etcdtui.model.unknown import Unknown
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.maintenance import Defragment
 from etcdtui.ops.arguments.members import AddMember, PromoteMember, RemoveMember
 from etcdtui.ops.arguments.nodes import StartNode, StopAll
 from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.shared.clients.restored_keys import read_restored
 
 SEARCH_TIMEOUT = 3.0
+FILE_SEARCH_TIMEOUT = 60.0
 MAX_NAMES = 10
 
 
@@ -29,6 +41,9 @@ def with_patroni(plan: Plan, state: ClusterState, reader: Callable[[str], EtcdRe
     may_harm = state.answers or plan.pursues(Purpose.FROM_SNAPSHOT)
     if not may_harm or not interrupts_quorum(plan.steps, state):
         return plan
+
+    if plan.pursues(Purpose.FROM_SNAPSHOT) and not plan.mode.continues:
+        plan = replace(plan, notes=tuple(dict.fromkeys((*plan.notes, *_former_leaders(plan, state, reader)))))
 
     search = _search(state, reader)
     alike: dict[PatroniCluster, list[PatroniCluster]] = {}
@@ -48,6 +63,36 @@ def with_patroni(plan: Plan, state: ClusterState, reader: Callable[[str], EtcdRe
     # The notes of an earlier review are replaced only by a newer result.
     kept = [note for note in plan.notes if note.topic is not Topic.PATRONI or (search.errors and not alike)]
     return replace(plan, notes=(*warnings, *kept, *(note for note in notes if note not in warnings)))
+
+
+def _former_leaders(plan: Plan, state: ClusterState, reader: Callable[[str], EtcdReader]) -> Iterator[Note]:
+    """Yield a harm for each leader in the snapshot that may not be the primary any more."""
+    leaders = read_restored(plan, (MARKER.encode(),), _leaders) or {}
+    way = "pause and stop Patroni on all nodes, and afterwards start it on the primary first"
+    if isinstance(leaders, Unknown):
+        text = f"the snapshot may name a former primary of Patroni ({sanitize(leaders.reason, 200)})"
+        yield harm(Risk.OLD_PATRONI_STATE, f"{text}: {way}")
+        return
+
+    for cluster, saved in leaders.items():
+        current = ""
+        # Any other member may have missed the last failover.
+        if (leader := state.leader_row) is not None:
+            with suppress(EtcdtuiError):
+                current = read_leader(reader(leader.endpoint), cluster, state.scaled(SEARCH_TIMEOUT))
+        if saved and saved != current:
+            now = f"its primary is {sanitize(current, 80)}" if current else "its primary is unknown"
+            text = f"the snapshot makes {sanitize(saved, 80)} the leader of Patroni ({_name(cluster)})"
+            yield harm(Risk.OLD_PATRONI_STATE, f"{text}, but {now} and can be demoted: {way}")
+
+
+def _leaders(api: EtcdReader) -> dict[PatroniCluster, str]:
+    clusters = find_clusters(api, FILE_SEARCH_TIMEOUT)
+    return {cluster: read_leader(api, cluster, FILE_SEARCH_TIMEOUT) for cluster in clusters}
+
+
+def _name(cluster: PatroniCluster) -> str:
+    return shlex.quote(sanitize(cluster.scope, 80)) + (cluster.group and f" --group {cluster.group[:9]}")
 
 
 def _search(state: ClusterState, reader: Callable[[str], EtcdReader]) -> PatroniSearch:
@@ -96,7 +141,7 @@ def interrupts_quorum(steps: Sequence[Step], state: ClusterState) -> bool:
 def _notes(clusters: Sequence[PatroniCluster], plan: Plan, *, has_quorum: bool) -> Iterator[Note]:
     """Yield the notes for clusters that have the same configuration."""
     first = clusters[0]
-    names = [shlex.quote(sanitize(c.scope, 80)) + (c.group and f" --group {c.group[:9]}") for c in clusters]
+    names = [_name(cluster) for cluster in clusters]
     more = f" and {len(names) - MAX_NAMES} more" if len(names) > MAX_NAMES else ""
     subject = f"Patroni ({', '.join(names[:MAX_NAMES])}{more})"
     others = ", and the same for each other scope" if names[1:] else ""
@@ -115,11 +160,7 @@ def _notes(clusters: Sequence[PatroniCluster], plan: Plan, *, has_quorum: bool) 
             f"{pause} cannot work without quorum"
         )
     if plan.pursues(Purpose.FROM_SNAPSHOT) and not first.is_v2:
-        yield warning(
-            f"{subject} gets the pause setting and the leader of the snapshot. If the primary has "
-            "changed since, it can be demoted despite a pause: pause and stop Patroni on all nodes, and "
-            "start it on the primary first"
-        )
+        yield warning(f"{subject} gets the configuration of the snapshot, including its pause setting")
     if first.is_paused or has_quorum:
         yield task(f"if {subject} is paused, run {resume} once etcd is healthy{others}")
     else:

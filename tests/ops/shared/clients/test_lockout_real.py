@@ -7,6 +7,7 @@ from types import SimpleNamespace
 import pytest
 
 from etcdtui.errors import GuardRefused, Refused
+from etcdtui.model.notes import Topic
 from etcdtui.ops.arguments.access import ClientsKeepAccess
 from etcdtui.ops.engine.answers import Check, Lift, Refusal
 from etcdtui.ops.shared.clients import lockout
@@ -18,6 +19,7 @@ from tests.support.etcd import etcdctl as run_etcdctl
 from tests.support.etcd import running
 from tests.support.pki import make_pki
 from tests.support.tools import OLD_TOO
+from tests.support.waiting import wait_until
 
 NAMESPACE, ROOT = "/registry/namespaces/default", "root:secret123"
 
@@ -75,6 +77,26 @@ def test_diagnose_names_the_lockout_and_its_fix_works(store, tmp_path):
     assert (first["check"], first["fix"].split()[-2:]) == ("client access", ["auth-disable", "p"])
     assert cli("auth-disable", "p", "--yes").returncode == 0
     assert "k8s" in run_etcdctl(store.urls, *as_api, "get", NAMESPACE)
+
+
+@pytest.mark.slow
+def test_restore_that_may_lock_out_an_api_server_is_incomplete(tmp_path):
+    with (
+        cluster(tmp_path / "c", 1, options=("--bcrypt-cost=4",)) as provider,
+        console(provider, tmp_path) as session,
+    ):
+        ready(session, 1)
+        for line in (f"user add {ROOT}", "user grant-role root root", "auth enable"):
+            etcdctl(provider, *line.split())
+        for name, key in (("plain", "/app/pods/1"), ("kubernetes", NAMESPACE)):
+            etcdctl(provider, f"--user={ROOT}", "put", key, "x")
+            etcdctl(provider, f"--user={ROOT}", "snapshot", "save", str(tmp_path / f"{name}.db"))
+        provider.plan_kill("n1").run()
+        wait_until(lambda: not session.fresh(20).answers, "no member responds")
+
+        for name, is_incomplete in (("plain", False), ("kubernetes", True)):
+            plan = prepare(session, "restore", options={"snapshot": str(tmp_path / f"{name}.db")})
+            assert any(note.topic is Topic.INCOMPLETE for note in plan.notes) is is_incomplete
 
 
 @pytest.mark.slow

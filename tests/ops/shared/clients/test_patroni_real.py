@@ -10,10 +10,12 @@ from etcdtui.errors import DeadlineExceeded
 from etcdtui.etcd import patroni
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.shared.clients.patroni import interrupts_quorum
+from tests.ops.reviews import review as answers_to
 from tests.ops.stored_args import stored_args
 from tests.ops.worlds import simple
 from tests.support.aged_state import Gateway, agreed_state
 from tests.support.consoles import cluster, console, prepare, ready
+from tests.support.etcd import etcdctl
 from tests.support.tools import OLD
 from tests.support.waiting import wait_until
 
@@ -78,11 +80,27 @@ def test_review_depends_on_quorum_pause_and_failsafe_mode(tmp_path):
         assert "(old) is paused, so" in text and "pause --wait old" not in text
         assert text.count("patronictl resume") == 3
 
+        def against_restore():
+            plan = prepare(session, "restore", options={"snapshot": snapshot})
+            return [a.reason for a in answers_to(plan, session.state()) if a.check.name == "patroni-state"]
+
+        snapshot = str(tmp_path / "saved.db")
+        put(api, {"/service/shop/leader": "pg1"})
+        agreed_state(provider.seeds())
+        etcdctl(provider.seeds()[:1], "snapshot", "save", snapshot)
+        assert against_restore() == []
+        put(api, {"/service/shop/leader": "pg2"})
+        assert "makes pg1 the leader of Patroni (shop), but its primary is pg2" in against_restore()[0]
+
         provider.plan_kill("n2").run()
         provider.plan_kill("n3").run()
         wait_until(lambda: session.fresh(20).leader_id is None, "quorum is lost")
         text = review("recover-quorum", node="n1")
         assert "`patronictl pause --wait shop` cannot work" in text and "(old) is paused, so" in text
+
+        provider.plan_kill("n1").run()
+        wait_until(lambda: not session.fresh(20).answers, "no member responds")
+        assert "its primary is unknown" in against_restore()[0]
 
 
 def test_search_skips_large_directories(tmp_path, monkeypatch):
