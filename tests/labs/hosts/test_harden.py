@@ -60,7 +60,7 @@ def test_harden_resolves_the_advice_and_can_be_undone(hosts: Lab, tmp_path: Path
         return [f["fix"] for f in findings if f["severity"] == "advice" and f["code"] != "data-in-memory"]
 
     assert fixes() == ["etcdtui harden lab"]
-    review = run("harden lab --yes")
+    review = run("harden lab --yes", 6)
     assert "Ansible, kubeadm" in review and "skipped: n3" in review
     assert ["existing" in text for text in files(hosts)] == [True, True, False]
     assert on_all(hosts, "pgrep -x etcd") == pids

@@ -5,7 +5,7 @@ from functools import partial
 
 from etcdtui.errors import AlreadyDone, CannotPlan, GuardRefused, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState, Node
-from etcdtui.model.notes import effect, warning
+from etcdtui.model.notes import Topic, effect, warning
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.state.membership import hardening_changes, initial_cluster_flag
 from etcdtui.model.text import name_list, sanitize
@@ -80,7 +80,7 @@ def _while_stopped(step: Step) -> Step:
 
 
 def plan_harden(request: Request) -> Plan:
-    """Plan to harden every member that allows it. The review names the others."""
+    """Plan to harden every member that allows it. If it skips one, its result is incomplete."""
     state = request.state
     verb = "unharden" if HardenOptions.of(request).undo else "harden"
     nodes = [row.node for row in state.rows if row.node and (row.member or not state.members_known)]
@@ -119,7 +119,7 @@ def plan_harden(request: Request) -> Plan:
         steps += change_steps(request, list(restarted.values()), Restart.ROLLING)
     restarts = f"restarted one at a time: {sanitize(', '.join(restarted))}"
     notes = (
-        *(warning(f"skipped: {reason}") for reason in skipped),
+        *(warning(f"skipped: {reason}", topic=Topic.INCOMPLETE) for reason in skipped),
         warning("Ansible, kubeadm or another tool that manages these files may put the old values back"),
         _EFFECTS[verb],
         effect(restarts if restarted else "no member is restarted"),

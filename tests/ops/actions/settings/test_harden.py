@@ -3,6 +3,7 @@
 import pytest
 
 from etcdtui.errors import UsageError
+from etcdtui.model.notes import Topic
 from etcdtui.model.settings.arguments import changed_flags, of_argv
 from etcdtui.model.settings.effective import resolve
 from etcdtui.ops.actions.settings.harden import plan_harden
@@ -33,6 +34,11 @@ def test_member_that_has_not_joined_keeps_its_member_list():
     plan = plan_harden(Request(never_started(simple(3, down=(3,))), Hosts()))
     assert plan.title == "harden n1, n2"
     assert "n3 may still need its initial-cluster" in plan.consequences[0]
+    assert plan.notes[0].topic is Topic.INCOMPLETE
+
+
+def test_plan_that_skips_no_member_is_complete():
+    assert Topic.INCOMPLETE not in {note.topic for note in plan_harden(Request(simple(3), Hosts())).notes}
 
 
 def test_removed_discovery_password_is_not_in_the_plan():
