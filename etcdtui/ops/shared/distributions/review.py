@@ -6,8 +6,9 @@ from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.distributions import Distribution, Server
-from etcdtui.model.notes import Note, effect, task, warning
+from etcdtui.model.notes import Note, effect, harm, task, warning
 from etcdtui.model.text import sanitize
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.maintenance import Defragment, DisarmAlarm
 from etcdtui.ops.arguments.members import AddMember, RemoveMember
@@ -99,11 +100,10 @@ def _after_removal(row: EndpointRow, other: Server) -> Iterator[Note]:
     service = shlex.quote(server.service_name)
     disable = f"rc-update del {service}" if server.is_openrc else f"systemctl disable {service}"
     if name.is_rancher:
-        yield warning(
-            f"if {host} comes back, {name} discards its etcd data and rejoins or founds a new cluster"
-        )
+        risk = f"if {host} comes back, {name} discards its etcd data and rejoins or founds a new cluster"
     else:
-        yield warning(f"if {host} comes back without its data and a join token, k0s founds a second cluster")
+        risk = f"if {host} comes back without its data and a join token, k0s founds a second cluster"
+    yield harm(Risk.SECOND_CLUSTER, f"{risk}: make sure that its service cannot start again")
     text = f"before {host} is on the network again, run there: `{disable}; {server.full_stop()}`"
     yield task(text if own else f"{text} (its unit and paths may differ)")
     if name.is_rancher:
