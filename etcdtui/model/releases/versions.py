@@ -22,6 +22,8 @@ class Version(tuple[int, ...]):
 
 OLDEST_PATCHED = Version((3, 5, 0))
 """Older versions have received no patches since June 2026."""
+HASHES_PASSWORDS_SINCE = Version((3, 5, 0))
+"""Older versions store a password that a newer member replicates as an empty one."""
 _VERSION = re.compile(r"v?(\d+)\.(\d+)(?:\.(\d+))?")
 
 
@@ -219,10 +221,6 @@ def kill_defects(version: Version, *, is_alone: bool) -> tuple[str, ...]:
     return tuple(f"{issue.text} (fixed in {fixed})" for issue in issues if (fixed := issue.fixed(version)))
 
 
-def defrag_defects(version: Version) -> tuple[str, ...]:
-    out = []
-    if fixed := safe_defrag(version):
-        out.append(f"can corrupt a member that is catching up (fixed in {fixed}): the plan waits for it")
-    if fixed := _KILLED_WHILE_DEFRAGMENTED.fixed(version):
-        out.append(f"can diverge if killed during defragmentation (fixed in {fixed}): do not stop it")
-    return tuple(out)
+def has_defrag_defect(version: Version) -> bool:
+    """Return whether a crash or a leader's snapshot during a defragmentation can change a member's data."""
+    return any(issue.fixed(version) for issue in (_DEFRAG_WHILE_CATCHING_UP, _KILLED_WHILE_DEFRAGMENTED))

@@ -5,10 +5,12 @@ from dataclasses import replace
 
 from etcdtui.errors import AlreadyDone, NodeError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
-from etcdtui.model.notes import Note, Notes, Topic, effect, routine, suggestion, warning
+from etcdtui.model.notes import Note, Notes, Topic, effect, harm, routine, suggestion, warning
+from etcdtui.model.releases.upgrade import lowest
 from etcdtui.model.releases.versions import kill_defects, parse_version
 from etcdtui.model.state.quorum import after_losing, is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import name_list, sanitize
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.actions.nodes import manual_start
 from etcdtui.ops.arguments.nodes import (
     KeepsData,
@@ -322,13 +324,18 @@ def _election_sentence(state: ClusterState, row: EndpointRow) -> str:
     return f"{sanitize(row.name)} is not the leader: no election is needed"
 
 
-def _kill_risks(state: ClusterState, row: EndpointRow) -> list[Note]:
+def _kill_risks(state: ClusterState, row: EndpointRow, node: Node) -> list[Note]:
     status = row.reading.status
-    if status is None or (version := parse_version(status.version)) is None:
+    version = parse_version(status.version if status else node.etcd_version) or lowest(state)
+    defects = kill_defects(version, is_alone=len(state.voters) == 1) if version else ()
+    if not defects:
         return []
 
-    defects = kill_defects(version, is_alone=len(state.voters) == 1)
-    return [warning(f"possible: etcd {version} {' and '.join(defects)}", topic=Topic.LOSS)] if defects else []
+    text = f"etcd {version} {' and '.join(defects)}"
+    return [
+        harm(Risk.DEFECTIVE_VERSION, f"{text}; stop it gracefully", Command.action("stop", node.name)),
+        warning(f"possible: {text}", topic=Topic.LOSS),
+    ]
 
 
 def _return_after_kill(node: Node) -> list[Note]:
@@ -360,7 +367,7 @@ def plan_kill_node(request: Request) -> Plan:
         undo=start_step(provider, row, node, is_undo=True) if can_start(provider) else None,
     )
     consequences: Notes = (
-        *_kill_risks(request.state, row),
+        *_kill_risks(request.state, row, node),
         budget_note(request.state, row),
         *_return_after_kill(node),
         routine(_election_sentence(request.state, row)),

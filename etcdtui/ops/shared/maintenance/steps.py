@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.notes import Note, warning
-from etcdtui.model.releases.versions import defrag_defects, parse_version
+from etcdtui.model.releases.versions import has_defrag_defect, parse_version
 from etcdtui.model.state.quorum import transferee
 from etcdtui.model.state.space import Space, space_of
 from etcdtui.model.text import sanitize, si_bytes
@@ -26,6 +26,7 @@ from etcdtui.ops.arguments.rolling import OthersHealthy
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.engine.plan import Step, guarded_like, wait_step
 from etcdtui.ops.shared.maintenance.checks import about
+from etcdtui.ops.shared.maintenance.compare import compare_step
 from etcdtui.ops.shared.maintenance.executors import compact_timeout, defrag_timeout
 from etcdtui.ops.shared.rolling import steps
 from etcdtui.ops.shared.rolling.options import MIN_HEALTHY_PERIOD
@@ -70,9 +71,18 @@ def defrag_steps(state: ClusterState, rows: Sequence[EndpointRow], pause: float 
             plan_steps.append(guarded_like(steps.move_step(row, target), defragment))
         plan_steps.append(defragment)
         defragmented.append(member)
+    if _versions_to_verify(state, rows):
+        plan_steps.append(compare_step(joined=True))
     before = {f"{row.member_id or 0:x}": _space(row).size for row in rows}
     total = SpaceReclaimed(before)
     return (*plan_steps, wait_step("report the total reclaimed space", total, CALL_TIMEOUT))
+
+
+def _versions_to_verify(state: ClusterState, rows: Sequence[EndpointRow]) -> str:
+    """Name the versions among these members whose data can differ from the others' afterwards."""
+    versions = {parse_version(row.reading.status.version) for row in rows if row.reading.status}
+    defective = sorted(version for version in versions if version and has_defrag_defect(version))
+    return ", ".join(map(str, defective)) if len(state.voters) > 1 else ""
 
 
 def _defrag_step(row: EndpointRow, member: int, stable_for: float) -> Step:
@@ -140,9 +150,11 @@ def defrag_consequences(
         consequences.append(
             f"{sanitize(leader.name)} is the leader: leadership is transferred to another voter first"
         )
-    statuses = (row.reading.status for row in rows if row.reading.status is not None)
-    versions = {version for status in statuses if (version := parse_version(status.version)) is not None}
-    consequences += [warning(f"etcd {v} {fault}") for v in sorted(versions) for fault in defrag_defects(v)]
+    if versions := _versions_to_verify(state, rows):
+        consequences.append(
+            f"a defragmentation can damage a member of etcd {versions} that lags or crashes: "
+            "the plan waits until it has caught up, and compares the data afterwards"
+        )
     if learners := [sanitize(row.name) for row in state.rows if row.member and row.member.is_learner]:
         consequences.append(f"learners are skipped: {', '.join(learners)}")
     silent = [row for row in state.voters if not row.reading.answered]

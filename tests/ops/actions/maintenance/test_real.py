@@ -387,9 +387,7 @@ def test_lagging_member_is_not_defragmented(tmp_path: Path, monkeypatch: pytest.
         monkeypatch.setattr(session, "writer", late)
         monkeypatch.setattr(executors, "CATCH_UP_TIMEOUT", 0.0)
         plan = prepare(session, "defrag-member", last.name)
-        assert any(
-            "can corrupt a member that is catching up (fixed in 3.4.38)" in s for s in plan.consequences
-        )
+        assert any("can damage a member of etcd 3.4.23 that lags" in s for s in plan.consequences)
         result = session.execute(plan)
         assert result.outcome is Outcome.FAILED
         assert f"{last.name} is catching up" in result.message
@@ -397,6 +395,7 @@ def test_lagging_member_is_not_defragmented(tmp_path: Path, monkeypatch: pytest.
         result = session.execute(prepare(session, "defrag-member", last.name))
         assert result.outcome is Outcome.DONE, result.message
         assert behind == 0
+        assert any("3 members hold the same data" in step.text for step in result.step_results)
 
 
 @pytest.mark.slow

@@ -5,24 +5,31 @@ from typing import cast
 
 import pytest
 
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Topic
 from etcdtui.ops.actions.nodes.start_stop import plan_kill_node
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.impact import impact
+from etcdtui.ops.engine.plan import Plan
 from etcdtui.providers.base import Provider
 from etcdtui.providers.ssh.host.detect.detection import DetectedService
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
 from etcdtui.providers.ssh.host.detect.status import restarted_by
+from tests.ops.reviews import review
 from tests.ops.worlds import PlanningProvider, simple
 
 
-def answer(topic: Topic, size: int = 3, version: str = "3.6.17", manager: str = "") -> str:
+def planned(size: int, version: str, manager: str = "") -> tuple[Plan, ClusterState]:
     state = simple(size)
     row = state.rows[-1]
     reading = replace(row.reading, status=replace(row.reading.status, version=version))
     row = replace(row, reading=reading, node=replace(row.node, restarted_by=manager))
 
-    plan = plan_kill_node(Request(state, cast(Provider, PlanningProvider()), row))
+    return plan_kill_node(Request(state, cast(Provider, PlanningProvider()), row)), state
+
+
+def answer(topic: Topic, size: int = 3, version: str = "3.6.17", manager: str = "") -> str:
+    plan, state = planned(size, version, manager)
     (note,) = impact(plan, (), state)[topic]
     return note.text
 
@@ -38,6 +45,11 @@ def answer(topic: Topic, size: int = 3, version: str = "3.6.17", manager: str = 
 )
 def test_data_loss_follows_the_known_issues(size: int, version: str, expected: str) -> None:
     assert answer(Topic.LOSS, size, version).startswith(expected)
+
+    refused = {
+        answer.check.name: answer.reason for answer in review(*planned(size, version)) if not answer.ok
+    }
+    assert ("etcdtui stop" in refused.get("version-is-sound", "")) is expected.startswith("possible")
 
 
 @pytest.mark.parametrize(
