@@ -6,6 +6,7 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.releases.versions import Version, known_issues, parse_version
 from etcdtui.model.state.quorum import is_staying_voter
 from etcdtui.model.text import name_list, sanitize
+from etcdtui.model.waivers import Risk
 
 DEFAULT_QUOTA = 2 * 1024**3
 """The default of ``--quota-backend-bytes`` (``server/storage/quota.go``)."""
@@ -32,6 +33,8 @@ class Gate:
     text: str
     hard: bool = False
     """Whether a failure cannot be overridden, because etcd itself would fail."""
+    risk: Risk | None = None
+    """The harm of a failure, if it needs a consent of its own."""
 
 
 def versions_of(state: ClusterState) -> dict[int, Version | None]:
@@ -113,7 +116,9 @@ def version_gates(state: ClusterState, target: Version) -> tuple[Gate, ...]:
     least = MIN_UPGRADE_SOURCE.get(target.minor, low)
     if low < least and low.minor < target.minor:
         text = f"etcd {low} can be upgraded to {target.minor} only through {least}"
-        gates.append(Gate(ok=False, text=f"{text} or newer: upgrade to that first"))
+        gates.append(
+            Gate(ok=False, text=f"{text} or newer: upgrade to that first", risk=Risk.DEFECTIVE_VERSION)
+        )
     return tuple(gates)
 
 
@@ -157,8 +162,6 @@ def upgrade_notes(state: ClusterState, target: Version) -> tuple[str, ...]:
     if issues := known_issues(target):
         notes.append(f"etcd {target} {'; '.join(issues)}")
     if low is not None and low.minor < target.minor:
-        if target.minor == (3, 5):
-            notes.append("with authentication on, etcd does not support a rolling upgrade from 3.4 to 3.5")
         notes.append(
             f"until the last member runs {target.minor}, every member can be rolled back; "
             f"after that the cluster version changes, and a rollback needs {_way_back(target)}"

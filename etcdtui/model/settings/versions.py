@@ -1,5 +1,6 @@
 """Finds etcd settings that a target version would reject or ignore."""
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 
 from etcdtui.model.releases.versions import Version, range_of
@@ -8,6 +9,7 @@ from etcdtui.model.text import sanitize
 
 V2_OFF_SINCE = Version((3, 4, 0))
 """Older versions serve the v2 API by default."""
+V2_REMOVED_IN = Version((3, 6, 0))
 REJECTS_TWICE_SINCE = Version((3, 4, 0))
 """Older versions let a flag override its variable."""
 
@@ -58,6 +60,16 @@ _KNOWN: Mapping[str, str] = {
 _RELEASES = {name: releases for releases, names in _KNOWN.items() for name in names.split()}
 
 
+_DISPENSABLE = re.compile(
+    r"debug|log-.*|discovery.*|proxy-.*|v2-deprecation|next-cluster-version-compatible|enable-log-rotation"
+    r"|(experimental-)?((enable-)?distributed-tracing.*|warning-.*|backend-bbolt-freelist-type|memory-mlock"
+    r"|compaction-(batch-limit|sleep-interval)|bootstrap-defrag-threshold-megabytes|snapshot-catchup-entries"
+    r"|txn-mode-write-with-shared-buffer|downgrade-check-time)"
+)
+"""Settings that only affect logs, speed or the first start. Without them, data and access stay the same."""
+_OFF = frozenset(("", "0", "0s", "f", "false", "off"))
+
+
 def is_version_specific(name: str) -> bool:
     """Return whether only some etcd versions support a setting."""
     return name in _RELEASES
@@ -85,6 +97,17 @@ def ignored(settings: Iterable[Setting], release: tuple[int, ...]) -> tuple[str,
         if not setting.is_flag
         and _supports(release, _with_value(setting))
         and not _supports(release, setting.name)
+    )
+
+
+def in_effect(settings: Iterable[Setting], release: tuple[int, ...]) -> tuple[Setting, ...]:
+    """Return the settings that are on in an etcd version, if data or access may depend on them."""
+    return tuple(
+        setting
+        for setting in settings
+        if _supports(release, setting.name)
+        and setting.value.lower() not in _OFF
+        and not _DISPENSABLE.fullmatch(setting.name)
     )
 
 

@@ -23,6 +23,7 @@ from etcdtui.model.releases.upgrade import (
 )
 from etcdtui.model.releases.versions import Version, first_fixed, parse_version
 from etcdtui.model.text import name_list, sanitize
+from etcdtui.ops.actions import backups  # noqa: F401  # registers the executor that saves the first snapshot
 from etcdtui.ops.actions.nodes.start_all import plan_start_all
 from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.arguments.rolling import (
@@ -34,10 +35,11 @@ from etcdtui.ops.arguments.rolling import (
     SwitchVersion,
 )
 from etcdtui.ops.engine.action import Action, Field, Reach, Request, Scope, make_plan
-from etcdtui.ops.engine.plan import AnyCheck, Plan, Step, wait_step, with_guard
+from etcdtui.ops.engine.plan import AnyCheck, Plan, Step, guarded_like, wait_step, with_guard
 from etcdtui.ops.shared.containers import leave_upgrade
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.rolling import steps as rolling_steps
+from etcdtui.ops.shared.rolling.first_snapshot import first_snapshot
 from etcdtui.ops.shared.rolling.installations import (
     failure_notes,
     given_commands,
@@ -248,12 +250,6 @@ def _drops_v2(request: Request, target: Version) -> bool:
     return target[:2] == (3, 6) and low is not None and low < (3, 6, 0)
 
 
-V2_UNKNOWN = effect(
-    "if --enable-v2 was ever set, run `etcdutl check v2store` on a copy of each member's data first: "
-    "etcd 3.6 does not start on data that clients wrote through the v2 API"
-)
-
-
 def _v2_checks(request: Request, names: Iterable[str], target: Version) -> tuple[Step, ...]:
     """Return the steps that check these nodes for data of the v2 API, if the target does not support it."""
     provider = request.provider
@@ -286,6 +282,16 @@ def _rolling_steps(
     return with_guard((*pull_steps(request.provider, steps), *with_guard(steps, gates), wait), gates)
 
 
+def _with_snapshot(plan: Plan, request: Request, target: Version) -> Plan:
+    """Begin a change of the minor version with a snapshot. Reverting an unfinished upgrade needs none."""
+    low = lowest(request.state)
+    if low is None or low.minor == target.minor:
+        return plan
+    saves, note = first_snapshot(request)
+    steps = (*(guarded_like(save, plan.steps[0]) for save in saves), *plan.steps)
+    return replace(plan, steps=steps, notes=(*plan.notes, note))
+
+
 def _require_gates(gates: Iterable[Gate]) -> None:
     """Raise CannotPlan for the first precondition that is not met and cannot be overridden."""
     for gate in gates:
@@ -309,11 +315,9 @@ def plan_upgrade(request: Request) -> Plan:
     steps = _rolling_steps(request, rolling, text, CanUpgrade(text), first)
     notes = (
         *cancel_notes(request.state, target),
-        *((V2_UNKNOWN,) if _drops_v2(request, target) and not checks else ()),
         *risks,
         *rolling_steps.order_notes(rolling),
         *failure_notes(given_commands(request)),
-        effect("save a snapshot first: once all members are upgraded, only a restore can revert it"),
     )
     change = f"{sanitize(request.state.name)} to etcd {text}"
     rows = tuple(row for row, _ in rolling.pairs)
@@ -321,7 +325,7 @@ def plan_upgrade(request: Request) -> Plan:
     plan = make_plan(
         request, UPGRADE.id, f"upgrade {change}", steps, notes, rows, dangerous=True, closing=closing
     )
-    return with_installations(plan, request, target)
+    return with_installations(_with_snapshot(plan, request, target), request, target)
 
 
 UPGRADE = Action(
@@ -379,7 +383,6 @@ def plan_downgrade(request: Request) -> Plan:
         *map(effect, _downgrade_sentences(request.state, target)),
         *rolling_steps.order_notes(rolling),
         *(failure_notes(commands) if (commands := given_commands(request)).install else ()),
-        effect("save a snapshot first, in case the older etcd does not start on the data"),
     )
     change = f"{sanitize(request.state.name)} to etcd {text}"
     rows = tuple(row for row, _ in rolling.pairs)
@@ -387,15 +390,14 @@ def plan_downgrade(request: Request) -> Plan:
     plan = make_plan(
         request, DOWNGRADE.id, f"downgrade {change}", steps, notes, rows, dangerous=True, closing=closing
     )
-    return with_installations(plan, request, target)
+    return with_installations(_with_snapshot(plan, request, target), request, target)
 
 
 def _downgrade_sentences(state: ClusterState, target: Version) -> tuple[str, ...]:
     low = lowest(state)
     if low is not None and low.minor == (3, 5) and target.minor < low.minor:
         return (
-            "the cluster version goes down to 3.4 with the first node; 3.4 cannot read users from 3.5, "
-            "so it only works without users and authentication",
+            "the cluster version goes down to 3.4 with the first node",
             f"keep {DOWNGRADE_COMPAT_FLAG} as long as the cluster runs 3.4: "
             "its WAL refers to 3.5 for a while",
         )

@@ -90,7 +90,7 @@ def test_package_is_upgraded_with_the_command_that_the_refusal_proposes(hosts, t
     with under_writer(hosts, cluster, tmp_path, cleanup) as session:
 
         def plan(command):
-            options = {"version": NEW, "install_command": command, "undo_command": REINSTALL}
+            options = {"version": NEW, "install_command": command, "undo_command": REINSTALL, "no_save": True}
             return prepare(session, "upgrade", "", options)
 
         with pytest.raises(NodeError, match="belongs to the package etcd-server") as refusal:
@@ -153,7 +153,7 @@ def test_plain_binary_is_replaced_while_a_second_etcd_keeps_running(hosts, tmp_p
         assert len(install.args["sha256"]) == 64
         (warning,) = (line for line in plan.consequences if "same binary" in line)
         assert warning.startswith("warning: kvstore.service on n1 uses")
-        cut_off(session, plan, 4)
+        cut_off(session, plan, 5)
         assert running(session) == [DEBIAN, DEBIAN, NEW]
         done(session.execute(session.undo(session.interrupted()[-1])))
         assert running(session) == [DEBIAN] * 3

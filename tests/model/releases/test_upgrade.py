@@ -63,7 +63,6 @@ def test_upgrade_requires_health_and_free_quota() -> None:
 def test_upgrade_notes_list_the_risks_that_cannot_be_checked() -> None:
     notes = " / ".join(upgrade_notes(running(*("3.4.23",) * 3), Version((3, 5, 2))))
     assert "3.5.2 can corrupt its data" in notes
-    assert "authentication" in notes
     assert "a rollback needs a downgrade to 3.4.32 or newer" in notes
     later = " / ".join(upgrade_notes(running(*("3.5.26",) * 3), Version((3, 6, 4))))
     assert "a rollback needs the downgrade API" in later

@@ -5,7 +5,7 @@ from functools import partial
 
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.notes import unchecked
+from etcdtui.model.notes import harm
 from etcdtui.model.releases.upgrade import has_older_than
 from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.settings import values
@@ -16,6 +16,7 @@ from etcdtui.model.settings.versions import V2_OFF_SINCE
 from etcdtui.model.state.space import largest_database
 from etcdtui.model.text import describe_v2_keys, sanitize, si_bytes
 from etcdtui.model.unknown import Unknown
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.engine.action import Request
@@ -93,7 +94,8 @@ def _check_v2_keys(request: Request, current: Iterable[MemberSettings], changes:
         return
     keys = existing_keys(request)
     if isinstance(keys, Unknown):
-        yield unchecked("whether there are v2 keys, to which clients would lose access", keys.reason)
+        text = f"without {name}, clients lose access to any v2 keys: first make them readable"
+        yield harm(Risk.LOCKOUT, f"{text} ({sanitize(keys.reason, 200)})")
     elif keys:
         yield Refusal(
             f"without {name}, clients would lose access to {describe_v2_keys(keys)}",

@@ -26,7 +26,7 @@ from etcdtui.ops.arguments.rolling import (
     Transfer,
     VersionSwitched,
 )
-from etcdtui.ops.engine.answers import Answer, Lift, Pass, Refusal
+from etcdtui.ops.engine.answers import Lift, Pass, Refusal, refusal_of
 from etcdtui.ops.engine.node_text import describe_node, node_detail
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.verifications import CheckResult, running_voters, verification
@@ -274,11 +274,11 @@ def _ready(args: DowngradeReady, state: ClusterState) -> CheckResult:
 def check_can_upgrade(facts: Facts) -> Answers:
     args = facts.arguments(CanUpgrade)
     gates = version_gates if args.stopped else upgrade_gates
-    yield _evaluated(gates(facts.state, _version(args)))
+    yield from _evaluated(gates(facts.state, _version(args)))
 
 
 def check_can_downgrade(facts: Facts) -> Answers:
-    yield _evaluated(downgrade_gates(facts.state, _version(facts.arguments(CanDowngrade))))
+    yield from _evaluated(downgrade_gates(facts.state, _version(facts.arguments(CanDowngrade))))
 
 
 def check_can_switch_back(facts: Facts) -> Answers:
@@ -312,11 +312,12 @@ def _version(args: CanUpgrade | CanDowngrade | CanSwitchBack) -> Version:
     return parse_version(args.version) or Version()
 
 
-def _evaluated(gates: tuple[Gate, ...]) -> Answer:
-    closed = [gate for gate in gates if not gate.ok]
-    if closed:
-        return Refusal(
+def _evaluated(gates: tuple[Gate, ...]) -> Answers:
+    if all(gate.ok for gate in gates):
+        yield Pass("; ".join(gate.text for gate in gates))
+    yield from (refusal_of(gate.risk, gate.text) for gate in gates if gate.risk and not gate.ok)
+    if closed := [gate for gate in gates if not gate.ok and not gate.risk]:
+        yield Refusal(
             "; ".join(gate.text for gate in closed),
             Lift.WAIVER if not any(gate.hard for gate in closed) else Lift.REPAIR,
         )
-    return Pass("; ".join(gate.text for gate in gates))

@@ -1,5 +1,6 @@
 """The parts of a version change that depend on how etcd was installed on the hosts."""
 
+import re
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from typing import NamedTuple
@@ -23,6 +24,13 @@ from etcdtui.tasks import parallel
 
 MAX_COMMAND_LENGTH = 700
 """The review must show the whole command, even if quoting makes it five times as long."""
+_TOOL_SECRET = re.compile(
+    r"\b(?:curl|wget)\b[^|;&]*\s(?:-[a-zA-Z]*[uU]\s*|--proxy-user[=\s]+)\S+:\S"
+    r"|\bsshpass\s+-p|\blogin\b[^|;&]*\s-p\s*\S"
+    r"|\b(?:echo|printf)\b[^|;&]*\|[^|;&]*(?:\bsudo\s+-S|--password-stdin)"
+    r"|[?&](?i:[\w-]*signature|sig|key|auth)="
+)
+"""Secrets that only a tool's own syntax reveals, and signed URLs."""
 
 
 class Commands(NamedTuple):
@@ -52,7 +60,7 @@ def given_commands(request: Request) -> Commands:
             raise UsageError(
                 f"{field.label}: expected one line of up to {MAX_COMMAND_LENGTH} characters", hint
             )
-        if without_secrets(command) != command:
+        if without_secrets(command) != command or _TOOL_SECRET.search(command):
             raise UsageError(
                 f"{field.label}: it seems to contain a password, which the plan would store", hint
             )

@@ -4,17 +4,27 @@ etcd 3.5.36 marks current members as removed if it replays their joins on a data
 starts 3.6 on such a database tells the others that they were removed, and they exit.
 """
 
+import tempfile
+
+from etcdtui.errors import EtcdtuiError, NodeError, os_errors
+from etcdtui.etcd.storage.database import DAMAGED, Database, UncachedFile, read_database
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.releases.upgrade import lowest
+from etcdtui.model.releases.versions import minor_version
+from etcdtui.model.state.space import time_for
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.unknown import Unknown
+from etcdtui.model.waivers import Risk
 from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
-from etcdtui.ops.engine.answers import Refusal
+from etcdtui.ops.engine.answers import Refusal, refusal_of
 from etcdtui.ops.engine.node_data import read_data
-from etcdtui.ops.engine.preconditions import Answers, Facts, optional
+from etcdtui.ops.engine.preconditions import Answers, Facts
+from etcdtui.ops.shared.backups.snapshots import directory_for
 from etcdtui.ops.shared.rolling.version_change import target_version
 from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.suggestions import Command
+
+_TRANSFER_TIMEOUT = 600.0
 
 
 def check_removal_marks(facts: Facts) -> Answers:
@@ -26,30 +36,60 @@ def check_removal_marks(facts: Facts) -> Answers:
     all_respond = all(row.reading.answered for row in facts.state.rows)
     if all_respond and oldest is not None and oldest.minor >= target.minor:
         return
-    inspector = facts.provider.inspector
-    if inspector.inspect_data is None:
-        return
-    if inspector.needs_helper_pod:
-        yield optional(
-            Unknown("the member list in the pods' databases, which matters if etcd 3.4 created them")
-        )
-        return
 
     nodes = [step.node for step in facts.steps if step.is_a(SwitchVersion, RestartWithVersion)]
+    on_disk = {} if facts.provider.inspector.needs_helper_pod else read_data(facts.provider, nodes)
     affected = []
-    for node, data in read_data(facts.provider, nodes).items():
+    for node in nodes:
+        data: StoredData | Database | Unknown | None = on_disk.get(node)
+        if not isinstance(data, StoredData):
+            data = _streamed_database(facts, node)
         if isinstance(data, Unknown):
-            yield optional(data.about(f"the member list in the database of {node}"))
+            if _has_run_36(facts.state, node):
+                continue
+            problem = f"the data of {node} may mark current members as removed, and etcd 3.6 would evict them"
+            text = f"{problem}: first make its database readable ({data.reason})"
+            yield refusal_of(Risk.DEFECTIVE_VERSION, sanitize(text, 500))
         elif _marks_current_member(data, facts.state):
             affected.append(sanitize(node))
 
     if affected:
         problem = f"the data of {name_list(affected)} marks current members as removed"
         advice = f"stop the clients, and clear the marks with {Command('snapshot save')} and a restore"
-        yield Refusal(f"{problem}, so etcd 3.6 would evict them: {advice}")
+        yield Refusal(f"{problem}, so etcd 3.6 would evict them", hint=advice)
 
 
-def _marks_current_member(data: StoredData, state: ClusterState) -> bool:
+def _has_run_36(state: ClusterState, node: str) -> bool:
+    """Return whether a node is past the upgrade, so that its marks would have had their effect."""
+    if (row := state.row_of_node(node)) is None or row.node is None:
+        return False
+    status = row.reading.status
+    return minor_version(status.version if status else row.node.etcd_version) >= (3, 6)
+
+
+def _streamed_database(facts: Facts, node: str) -> Database | Unknown:
+    """Read a member's database through etcd's API, which needs neither a shell nor access to its files."""
+    row = facts.state.row_of_node(node)
+    reader = facts.request.reader
+    if row is None or (status := row.reading.answer) is None or reader is None:
+        return Unknown("its member does not respond")
+
+    # /tmp is often small and in memory. A file without a name leaves no keys behind, even after a crash.
+    directory = directory_for(facts.state.name)
+    try:
+        with os_errors(NodeError, f"{directory}: cannot be written"):
+            directory.mkdir(parents=True, exist_ok=True, mode=0o700)
+            with tempfile.TemporaryFile(dir=directory) as file:
+                file.writelines(reader(row.endpoint).snapshot(_TRANSFER_TIMEOUT + time_for(status.db_size)))
+                file.flush()
+                return read_database(UncachedFile(file))
+    except EtcdtuiError as error:
+        return Unknown(error.message)
+    except DAMAGED as error:
+        return Unknown(f"it is damaged: {error}")
+
+
+def _marks_current_member(data: StoredData | Database, state: ClusterState) -> bool:
     if state.members_known and not state.members_error:
         current = {member.id for member in state.members}
     else:

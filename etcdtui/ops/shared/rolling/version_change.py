@@ -16,7 +16,7 @@ from etcdtui.model.releases.upgrade import (
 )
 from etcdtui.model.releases.versions import Version, parse_version
 from etcdtui.model.settings.setting import Setting, variable_of
-from etcdtui.model.settings.versions import REJECTS_TWICE_SINCE, ignored, refused, set_twice
+from etcdtui.model.settings.versions import REJECTS_TWICE_SINCE, ignored, in_effect, refused, set_twice
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.rolling import (
     CanDowngrade,
@@ -28,6 +28,7 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
+from etcdtui.ops.shared.rolling.passwords import check_passwords
 from etcdtui.providers.capabilities import settings_of
 
 NodeSettings = Mapping[str, tuple[Setting, ...]]
@@ -50,8 +51,9 @@ def check_version_change(facts: Facts) -> Answers:
     given = {sanitize(node.name): settings.node_settings(node.name) for node in facts.state.nodes}
     yield from _check_compatible(facts.state, target, given)
     yield from _check_set_once(facts.state, target, given)
-    yield from _check_settings(target, given)
+    yield from _check_settings(facts.state, target, given)
     yield from _check_crls(facts.request, target)
+    yield from check_passwords(facts, target)
 
     has_gates = any(
         check.is_a(CanUpgrade, CanDowngrade) for step in facts.plan.steps for check in step.guards
@@ -61,18 +63,23 @@ def check_version_change(facts: Facts) -> Answers:
             yield Refusal(gate.text, Lift.WAIVER)
 
 
-def _check_settings(target: Version, given: NodeSettings) -> Answers:
-    """Check that the target version accepts all nodes' settings, and warn about any that it ignores.
-
-    Refuses if the target version would not start because of an unknown setting.
-    """
+def _check_settings(state: ClusterState, target: Version, given: NodeSettings) -> Answers:
+    """Refuse settings with which the target version does not start, or which would silently stop working."""
     to = target.minor
     if text := _by_nodes({name: refused(settings, target) for name, settings in given.items()}):
         yield Refusal(
             f"etcd {to} does not start with these settings: {text}",
             hint="remove or rename them, and restart the nodes first",
         )
-    if text := _by_nodes({name: ignored(settings, target) for name, settings in given.items()}):
+
+    running = lowest(state) or target
+    lost = {name: ignored(in_effect(settings, running), target) for name, settings in given.items()}
+    if text := _by_nodes(lost):
+        yield Refusal(
+            f"etcd {to} ignores these settings, so they would stop working: {text}",
+            hint="remove or rename them, and restart the nodes first",
+        )
+    elif text := _by_nodes({name: ignored(settings, target) for name, settings in given.items()}):
         yield warning(f"etcd {to} ignores settings of {text}")
 
 

@@ -1,5 +1,8 @@
 """Upgrades from etcd 3.3 on a fake provider. It proves nothing about that version's defaults."""
 
+from dataclasses import replace
+from unittest.mock import Mock
+
 import pytest
 
 from etcdtui.errors import GuardRefused
@@ -15,7 +18,7 @@ from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.shared.rolling import version_change
 from etcdtui.providers.settings.node_config import without_tolerated
 from tests.ops.actions.rolling.planning import ReleasesProvider, versions
-from tests.ops.reviews import reviewed, with_reader
+from tests.ops.reviews import reviewed
 
 KEYS = ("/network/config",)
 
@@ -30,13 +33,13 @@ def upgrade(start, old="3.3.11", new="3.4.45"):
     request = Request(versions(old, old, old), provider)
     return reviewed(
         actions.plan_upgrade(request),
-        with_reader(request),
+        replace(request, reader=lambda _url: Mock(auth_is_on=lambda _timeout: False)),
         version_change.check_version_change,
         v2_default.check_v2_stays_on,
     )
 
 
-@pytest.mark.parametrize(("keys", "overridable"), [(KEYS, [False]), (Unknown("timeout"), [True]), ((), [])])
+@pytest.mark.parametrize(("keys", "overridable"), [(Unknown("timeout"), [True]), ((), [])])
 def test_v2_api_is_not_turned_off_silently(monkeypatch, keys, overridable):
     monkeypatch.setattr(v2_default, "existing_keys", lambda _request: keys)
     plan = upgrade(launch(ETCD_ENABLE_V2=""))
@@ -44,6 +47,24 @@ def test_v2_api_is_not_turned_off_silently(monkeypatch, keys, overridable):
     assert [refusal.overridable for refusal in plan.refusals] == overridable
     text = plan.refusals[0].reason if overridable else plan.consequences[0]
     assert "etcdtui settings set enable-v2=true" in text
+
+
+def test_v2_api_with_keys_is_not_turned_off(monkeypatch):
+    monkeypatch.setattr(v2_default, "existing_keys", lambda _request: KEYS)
+    with pytest.raises(GuardRefused, match="etcdtui settings set enable-v2=true"):
+        upgrade(launch(ETCD_ENABLE_V2=""))
+
+
+def test_upgrade_to_36_does_not_give_up_v2_keys(monkeypatch):
+    monkeypatch.setattr(v2_default, "served_keys", lambda _request: ())
+    monkeypatch.setattr(v2_default, "data_of", lambda _provider: Mock(tools=None))
+    assert not upgrade(launch(), "3.5.36", "3.6.17").refusals
+    (refusal,) = upgrade(launch("--v2-deprecation=write-only-drop-data"), "3.5.36", "3.6.17").refusals
+    assert refusal.loses_data
+
+    monkeypatch.setattr(v2_default, "served_keys", lambda _request: KEYS)
+    with pytest.raises(GuardRefused, match="would lose access to 1 v2 key"):
+        upgrade(launch(), "3.5.36", "3.6.17")
 
 
 def test_upgrade_that_leaves_the_v2_api_as_it_is_passes(monkeypatch):

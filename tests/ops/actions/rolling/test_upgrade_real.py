@@ -9,18 +9,22 @@ from etcdtui.errors import GuardRefused, Refused
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.etcdctl import CtlEndpoint
+from etcdtui.model.releases.versions import Version
 from etcdtui.ops.actions import rolling as actions
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.plan import Outcome, Plan
 from etcdtui.ops.engine.records.audit import AuditLog
+from etcdtui.ops.shared.backups.snapshots import directory_for, snapshot_status
+from etcdtui.ops.shared.rolling.passwords import check_passwords
 from etcdtui.providers.local.cluster import cluster_version
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.providers.local.provider import LocalProvider
 from tests.ops.actions.rolling.contexts import context_of
-from tests.ops.reviews import run
+from tests.ops.reviews import facts_of, run
 from tests.providers.local.support import QUICK, demo, wait_healthy
-from tests.support.etcd import running
+from tests.support.consoles import cluster, console, do, done, prepare, ready
+from tests.support.etcd import etcdctl, running
 from tests.support.etcdctl_runner import etcdctl_runner
 from tests.support.provider import DirectContext, ProcProvider
 from tests.support.timeouts import scaled_timeout
@@ -37,8 +41,8 @@ class OldEtcdctl(ProcProvider):
 
 
 def test_downgrade_is_refused_if_etcdctl_cannot_report_its_status(tmp_path: Path) -> None:
-    with running(tmp_path / "c", 1, "3.6") as cluster:
-        context = DirectContext(OldEtcdctl(cluster), AuditLog(tmp_path / "audit.jsonl"), read_timeout=10)
+    with running(tmp_path / "c", 1, "3.6") as started:
+        context = DirectContext(OldEtcdctl(started), AuditLog(tmp_path / "audit.jsonl"), read_timeout=10)
         for verb in ("downgrade.validate", "downgrade.enable", "downgrade.cancel"):
             with pytest.raises(Refused, match="n1: its etcdctl does not report"):
                 EXECUTORS[verb]({"version": "3.5"}, context)
@@ -67,6 +71,8 @@ def test_upgrade_from_34_to_35_loses_no_writes(tmp_path: Path) -> None:
             assert result.outcome is Outcome.DONE, result.message
             tally = writer.verify()
         assert ran(provider) == {"n1": "3.5", "n2": "3.5", "n3": "3.5"}
+        (saved,) = (directory_for(request.state.name) / "before-version-change").glob("*.db")
+        assert snapshot_status(saved).revision
         assert tally.lost == ()
         assert tally.acknowledged > 100 / scaled_timeout(1)
         assert tally.longest_gap < scaled_timeout(ELECTIONS)
@@ -76,6 +82,53 @@ def test_upgrade_from_34_to_35_loses_no_writes(tmp_path: Path) -> None:
         with pytest.raises(GuardRefused, match="does not support a downgrade"):
             actions.plan_downgrade(Request(context.fresh(5), provider, options={"version": older}))
         context.close()
+
+
+@pytest.mark.timeout(150)
+@pytest.mark.slow
+def test_upgrade_from_34_with_authentication_switches_all_members_at_once(tmp_path: Path) -> None:
+    options = {"version": release("3.5")}
+    with (
+        cluster(tmp_path / "c", 3, "3.4", ("--bcrypt-cost=4",)) as provider,
+        console(provider, tmp_path) as session,
+    ):
+        ready(session)
+        urls = provider.seeds()
+        assert not prepare(session, "upgrade", options=options).refusals
+
+        # Without its snapshot, the upgrade does not begin.
+        blocker = directory_for(session.state().name) / "before-version-change"
+        blocker.parent.mkdir(parents=True, exist_ok=True)
+        blocker.touch()
+        failed = do(session, "upgrade", **options)
+        assert failed.outcome is Outcome.REFUSED and "--no-save" in failed.message
+        assert not session.interrupted()
+        blocker.unlink()
+
+        for line in ("user add root:pw", "user grant-role root root", "auth enable"):
+            etcdctl(urls, *line.split())
+        refused = do(session, "upgrade", **options)
+        assert (refused.outcome, refused.waivable) == (Outcome.REFUSED, ("access-kept",))
+        assert "etcdtui stop-all" in refused.message
+
+        for node in provider.nodes():
+            provider.lifecycle.plan_stop(node.name).run()
+        wait_until(
+            lambda: all(node.run_state.has_ended for node in session.fresh(20).nodes), "all have stopped"
+        )
+        plan = prepare(session, "upgrade", options=options)
+        done(session.execute(plan))
+        assert set(ran(provider).values()) == {"3.5"}
+
+        def reasons_against_34() -> list[str]:
+            request = Request(session.fresh(20), provider, reader=session.reader)
+            return [answer.reason for answer in check_passwords(facts_of(plan, request), Version((3, 4, 45)))]
+
+        assert "authentication is on" in reasons_against_34()[0]
+        etcdctl(urls, "--user=root:pw", "auth", "disable")
+        assert "there are users (root)" in reasons_against_34()[0]
+        etcdctl(urls, "user", "delete", "root")
+        assert not reasons_against_34()
 
 
 @pytest.mark.timeout(150)
@@ -100,11 +153,11 @@ def test_partially_failed_upgrade_can_be_undone(tmp_path: Path) -> None:
         wait_healthy(provider)
         context = context_of(provider, tmp_path)
         with Writer(provider.seeds()) as writer:
-            request = Request(context.fresh(5), provider, plan_id="up", options={"version": release("3.5")})
+            options = {"version": release("3.5"), "no_save": True}
+            request = Request(context.fresh(5), provider, plan_id="up", options=options)
             plan = actions.plan_upgrade(request)
             first = replace(plan, steps=plan.steps[:3])
-            done = run(first, context)
-            assert done.outcome is Outcome.DONE, done.message
+            done(run(first, context))
             (tmp_path / "broken").write_text("")
             rest = replace(plan, id="up2", steps=plan.steps[3:])
             failed = run(rest, context)
@@ -134,7 +187,7 @@ def test_downgrade_reverts_the_upgraded_members_of_a_partial_upgrade(tmp_path: P
         context = context_of(provider, tmp_path)
         request = Request(context.fresh(5), provider, plan_id="up", options={"version": release("3.5")})
         up = actions.plan_upgrade(request)
-        assert run(replace(up, steps=up.steps[:3]), context).outcome is Outcome.DONE
+        assert run(replace(up, steps=up.steps[:4]), context).outcome is Outcome.DONE
         down = actions.plan_downgrade(Request(context.fresh(5), provider, plan_id="down"))
         assert [s.verb for s in down.steps] == ["node.stop", "release.switch", "node.start", "wait"]
         result = run(down, context)
@@ -155,7 +208,7 @@ def test_upgrade_cancels_a_downgrade_that_was_interrupted(tmp_path: Path, now: s
         context = context_of(provider, tmp_path)
         options = {"version": release(older)}
         down = actions.plan_downgrade(Request(context.fresh(5), provider, plan_id="down", options=options))
-        assert run(replace(down, steps=down.steps[:2]), context).outcome is Outcome.DONE
+        assert run(replace(down, steps=down.steps[:3]), context).outcome is Outcome.DONE
         url = provider.nodes()[0].client_urls[0]
         wait_until(lambda: cluster_version(url).startswith(older), "the leader has lowered the version")
         up = actions.plan_upgrade(

@@ -32,6 +32,10 @@ class WithCommands(Packaged):
         ({"release": "etcd.tar.gz"}, "cannot be combined"),
         ({"install_command": "x\ny"}, "expected one line"),
         ({"undo_command": "rpm -U https://me:pw@mirror/etcd.rpm"}, "contain a password"),
+        ({"install_command": "curl -fsSu me:pw https://mirror/etcd.rpm -O"}, "contain a password"),
+        ({"install_command": "sshpass -p pw scp mirror:etcd.rpm ."}, "contain a password"),
+        ({"install_command": "echo pw | sudo -S rpm -U etcd.rpm"}, "contain a password"),
+        ({"install_command": "rpm -U 'https://mirror/e.rpm?a=1&X-Amz-Signature=f0'"}, "contain a password"),
         ({"version": "3.5.9-1"}, "as etcd reports it"),
     ],
 )
@@ -41,10 +45,20 @@ def test_invalid_options_are_refused(options, words):
         actions.plan_upgrade(Request(versions("3.5.1"), WithCommands(), options=options))
 
 
+@pytest.mark.parametrize(
+    "command",
+    ["mkdir -p /srv && curl -fsSO https://mirror:8443/etcd.rpm", "rpm -U https://mirror/etcd.rpm?v=1"],
+)
+def test_command_without_a_secret_is_accepted(command):
+    options = {"version": "3.5.9", "install_command": command}
+    assert actions.plan_upgrade(Request(versions("3.5.1"), WithCommands(), options=options)).steps
+
+
 def test_downgrade_is_enabled_before_the_first_command():
     options = {"version": "3.5.36", "install_command": "x"}
     plan = actions.plan_downgrade(Request(versions("3.6.17"), WithCommands(), options=options))
     assert [step.verb for step in plan.steps] == [
+        "release.save-first",
         "downgrade.validate",
         "downgrade.enable",
         "node.renew",

@@ -2,7 +2,8 @@
 
 import pytest
 
-from etcdtui.ops.engine.plan import Outcome
+from etcdtui.errors import GuardRefused
+from etcdtui.ops.shared.rolling import removal_marks
 from etcdtui.providers.local.cluster import cluster_version
 from tests.providers.local.support import demo, wait_healthy
 from tests.support.consoles import console, do, done, ready
@@ -13,7 +14,7 @@ from tests.support.waiting import wait_until
 
 @pytest.mark.slow
 @pytest.mark.timeout(400)
-def test_upgrade_is_refused_until_a_restore_has_cleared_the_marks(tmp_path):
+def test_upgrade_is_refused_until_a_restore_has_cleared_the_marks(tmp_path, monkeypatch):
     with demo(tmp_path / "c", 3, version="3.4") as provider, console(provider, tmp_path) as session:
         ready(session)
         # The change lock of a plan would be the v3 write that avoids the marks.
@@ -26,9 +27,10 @@ def test_upgrade_is_refused_until_a_restore_has_cleared_the_marks(tmp_path):
         etcdctl(provider.seeds(), "put", "kept", "yes")
         pids = [node.pid for node in provider.nodes()]
 
-        refused = do(session, "upgrade", override="demo", version=release("3.6"))
-        assert refused.outcome is Outcome.REFUSED
-        assert "marks current members as removed" in refused.message
+        for _ in ("from the files", "through the API, as for pods"):
+            with pytest.raises(GuardRefused, match="marks current members as removed"):
+                do(session, "upgrade", override="demo", version=release("3.6"))
+            monkeypatch.setattr(removal_marks, "read_data", lambda *_: {})
         assert [node.pid for node in provider.nodes()] == pids
 
         snapshot = str(tmp_path / "saved.db")
