@@ -55,4 +55,9 @@ def _authentication(request: Request, *, with_users: bool) -> str:
 def _safe_upgrade(request: Request) -> str:
     if planner_for(request.provider).starts_together:
         return "make sure that nobody adds a user or sets a password until the upgrade has finished"
+    if request.provider.host_access is not None:
+        # The version of a stopped host is unknown, so it cannot be upgraded.
+        return (
+            f"run {Command('stop-all')}, install the new etcd on every host, and run {Command('start-all')}"
+        )
     return f"run {Command('stop-all')} first, and the upgrade then switches all members at once"
