@@ -137,8 +137,10 @@ _states = itertools.count()
 
 @pytest.fixture(autouse=True)
 def own_state(monkeypatch: pytest.MonkeyPatch, tmp_path_factory: pytest.TempPathFactory) -> None:
-    """Give each test its own state directory, because clusters at the same addresses have the same IDs."""
-    monkeypatch.setenv("XDG_STATE_HOME", f"{tmp_path_factory.getbasetemp()}/state-{next(_states)}")
+    """Give each test its own state and data, because clusters at the same addresses have the same IDs."""
+    state = f"{tmp_path_factory.getbasetemp()}/state-{next(_states)}"
+    monkeypatch.setenv("XDG_STATE_HOME", state)
+    monkeypatch.setenv("XDG_DATA_HOME", f"{state}-data")
 
 
 @pytest.fixture(autouse=True)

@@ -77,6 +77,8 @@ def _add_option(command: Parser, field: Field) -> None:
     if field.kind is Kind.SECRET:
         if field.name != CONFIRMATION_FIELD:
             command.add_argument(f"{flag}-file", dest=dest, metavar="FILE", help=_help(field))
+    elif field.kind is Kind.BOOL and flag.startswith("--no-"):
+        command.add_argument(flag, dest=dest, action="store_const", const=True, help=_help(field))
     elif field.kind is Kind.BOOL:
         command.add_argument(flag, dest=dest, action=argparse.BooleanOptionalAction, help=_help(field))
     elif field.is_filter:

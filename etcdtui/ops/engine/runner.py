@@ -844,7 +844,8 @@ class _Run:
         text = sanitize(str(error))
         if isinstance(error, StepCancelled):
             return _PlanStopped(Outcome.CANCELLED, f"{step.title}: cancelled with {text}")
-        if isinstance(error, PlanStale) and not self.index:
+        is_refusal = isinstance(error, PlanStale) or (isinstance(error, GuardRefused) and only_reads([step]))
+        if is_refusal and not self.index:
             # Nothing was changed, so there is nothing to resume.
             return _PlanStopped(Outcome.REFUSED, text)
         sent = isinstance(error, OutcomeUnknown) or (
