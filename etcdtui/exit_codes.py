@@ -19,7 +19,7 @@ UNKNOWN = 4
 NO_QUORUM = 5
 """The cluster has no quorum in reach (`status`, `health`, `diagnose`), or no endpoint answers."""
 WARNINGS = 6
-"""`diagnose` found only warnings, or an action is done, but a node or a client still needs attention."""
+"""`diagnose` found only warnings, or an action is done, but a node, a client or saved keys need attention."""
 CRASHED = 70  # EX_SOFTWARE of sysexits.h
 """Internal error. The message names the crash report."""
 DEADLINE = 124  # as timeout(1)
