@@ -12,7 +12,8 @@ from etcdtui.cli.etcdctl.consent import require_consent
 from etcdtui.cli.etcdctl.go_text import quoted, truth
 from etcdtui.cli.etcdctl.lines import LineError, expect, pick
 from etcdtui.cli.etcdctl.output import Texts, encoded, header, show, show_done, write
-from etcdtui.errors import EtcdError, NotPermitted, Refused
+from etcdtui.debug_log import suppress
+from etcdtui.errors import EtcdError, NotPermitted, ProviderError, Refused
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.errors import lacks_root_role
 from etcdtui.etcd.values import Permission, prefix_end
@@ -23,6 +24,11 @@ from etcdtui.ops.engine.answers import Lift, Refusal
 Verb = Callable[[SelectedCluster, argparse.Namespace, list[str]], None]
 _ACCESS = {"read": 0, "write": 1, "readwrite": 2}
 """authpb.Permission.Type."""
+_WORKS_AS_3_4 = (
+    b'etcd_server_version{server_version="3.5.',
+    b'etcd_cluster_version{cluster_version="3.4"} 1',
+)
+"""The metrics of a member that is ahead of its cluster. etcd keeps earlier versions, with the value 0."""
 
 
 def _run(args: argparse.Namespace, command: str, verbs: dict[str, Verb]) -> int:
@@ -132,7 +138,18 @@ def _user_add(cluster: SelectedCluster, args: argparse.Namespace, words: list[st
     fields: dict[str, Any] = {"name": name, "password": "" if args.no_password else password}
     if args.no_password:
         fields["options"] = {"no_password": True}
+    else:
+        require_consent(cluster, args, _empties_password(cluster))
     show_done(args, cluster.change("AuthUserAdd", f"UserAdd {name}", **fields), f"User {name} created")
+
+
+def _empties_password(cluster: SelectedCluster) -> Iterator[Refusal]:
+    """etcd 3.5 replicates a password in a form that a member with 3.4 stores as an empty one."""
+    with suppress(EtcdError, ProviderError):
+        metrics = cluster.first(lambda api: cast(EtcdReader, api).metrics(cluster.timeout)).metrics
+        if all(series in metrics for series in _WORKS_AS_3_4):
+            text = "the members that still run etcd 3.4 would store an empty password"
+            yield Refusal(f"{text}: finish the upgrade to 3.5 first", Lift.WAIVER)
 
 
 def _new_password(args: argparse.Namespace, name: str) -> str:
@@ -160,6 +177,7 @@ def _user_passwd(cluster: SelectedCluster, args: argparse.Namespace, words: list
     expect(words, 1, "user passwd command requires user name as its argument")
     cluster.check_writable()
     fields = {"name": words[0], "password": _new_password(args, words[0])}
+    require_consent(cluster, args, _empties_password(cluster))
     answer = cluster.change("AuthUserChangePassword", f"UserChangePassword {words[0]}", **fields)
     show_done(args, answer, "Password updated")
 

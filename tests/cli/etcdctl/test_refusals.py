@@ -9,6 +9,7 @@ import pytest
 from tests.cli.etcdctl.both import Both
 from tests.support.etcd import raise_alarm, running
 from tests.support.releases import BUILT, USUAL
+from tests.support.tools import etcd
 from tests.support.waiting import wait_until
 
 pytestmark = pytest.mark.slow
@@ -117,3 +118,23 @@ def test_snapshot_of_a_cluster_that_was_recreated_empty_is_refused_unlike_by_etc
         assert both.etcdctl(line)[1] == 0
         assert both.etcdtui(f"ctl {line}") == ("", 3) and "--accept-data-loss" in both.errors
         assert both.etcdtui(f"ctl {line} --accept-data-loss")[1] == 0, both.errors
+
+
+def test_password_is_not_set_while_a_member_would_store_it_empty(tmp_path, cli):
+    def upgrade(proc):
+        proc.kill()
+        proc.binary = etcd(BUILT["3.5"])
+        proc.argv[0] = str(proc.binary)
+        proc.start()
+        cluster.wait_healthy()
+
+    with running(tmp_path / "etcd", 2, "3.4", extra=("--bcrypt-cost=4",)) as cluster:
+        both = Both(cluster.urls[:1], cli)
+        assert both.etcdtui("ctl user add old:a")[1] == 0
+
+        upgrade(cluster.procs[0])
+        assert both.etcdtui("ctl user add app:a")[1] == 3
+        assert "would store an empty password" in both.errors
+
+        upgrade(cluster.procs[1])
+        wait_until(lambda: both.etcdtui("ctl user add app:a")[1] == 0, "the cluster works as 3.5")
