@@ -133,11 +133,12 @@ def test_only_the_named_places_in_ops_refuse_outside_the_table() -> None:
     ops = ROOT / "etcdtui/ops"
     places = {str(file.relative_to(ops)) for file in ops.rglob("*.py") if refusal.search(file.read_text())}
     assert places == {
-        "engine/preconditions.py",  # the vetoes of the table
+        "engine/preconditions.py",  # the refusals of the table that take the place of a review
         "engine/runner.py",  # one plan at a time
         "shared/nodes/proposed.py",  # a prompt that was not answered
         "shared/nodes/executors.py",
         "shared/rolling/executors.py",
+        "shared/rolling/first_snapshot.py",
         "actions/members/executors.py",
     }
 

@@ -13,6 +13,7 @@ from etcdtui.model.cluster import Alarm
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
 from etcdtui.model.notes import Topic, effect, task
 from etcdtui.model.state.events import Severity
+from etcdtui.ops.engine.answers import Lift
 from etcdtui.ops.engine.cancelling import End
 from etcdtui.ops.engine.drafts import report_draft
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Step, Summary
@@ -149,7 +150,7 @@ async def test_typed_name_does_not_cover_a_refusal_that_appears_later() -> None:
 
 @pytest.mark.slow
 async def test_data_loss_has_its_own_question() -> None:
-    refusal = replace(verdict(False, "n1 has the only copy"), loses_data=True)
+    refusal = replace(verdict(False, "n1 has the only copy"), lift=Lift.DATA_LOSS)
     session = ScriptedSession(healthy(), verdict=(refusal, NO))
     async with console(session) as (app, pilot):
         await pilot.press("x")

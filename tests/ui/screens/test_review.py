@@ -6,6 +6,7 @@ import pytest
 
 from etcdtui.errors import GuardRefused
 from etcdtui.model.notes import effect
+from etcdtui.ops.engine.answers import Lift
 from etcdtui.ui.screens.action import Review
 from tests.ui.pilot import console, screen_text, shows, until
 from tests.ui.scripted import ScriptedSession, healthy, quorum_lost, verdict
@@ -49,7 +50,7 @@ async def test_intended_outage_is_confirmed_and_a_later_doubt_is_refused():
     session = ScriptedSession(healthy())
     plan = replace(session.prepare("scale"), action="restore")
     doubt = verdict(False, "quorum unknown", True)
-    outage = replace(doubt, reason="0 of 3 voters", is_outage=True)
+    outage = replace(doubt, reason="0 of 3 voters", lift=Lift.CONFIRMATION)
     async with console(session, (80, 24)) as (app, pilot):
         app.push_screen(review := Review(plan, (outage,), session.state()))
         text = await shows(
