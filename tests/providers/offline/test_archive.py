@@ -200,7 +200,8 @@ def pod(data: Path) -> PodData:
     pods.find_tool.return_value = RestoreTool("etcdutl", "etcdutl 9")
     state = SimpleNamespace(etcd=SimpleNamespace(own_file=False, joins_itself=True))
     client.state.return_value = client.refresh_all.return_value = state
-    client.pvc_uids.return_value = client.statefulset.return_value = {}
+    client.pvc_uids.return_value = {}
+    client.statefulset.return_value = {"metadata": {}}
     node = PodData(client, pods, Mock(), "n1")
     node.snapshot_path = Mock(return_value="/dev/null")  # type: ignore[method-assign]
     return node
