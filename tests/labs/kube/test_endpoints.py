@@ -79,7 +79,9 @@ def test_healthy_statefulset_under_load_has_no_findings(three: Place, tmp_path: 
     assert done
     assert (output.returncode, output.stderr) == (0, ""), output.stdout
     findings = [entry for entry in json.loads(output.stdout) if entry["check"] != "evidence"]
-    assert [(entry["severity"], entry["check"]) for entry in findings] == [("ok", "writes")]
+    # The walkthrough's StatefulSet has no TLS.
+    expected = [("ok", "writes"), ("advice", "access")]
+    assert [(entry["severity"], entry["check"]) for entry in findings] == expected
 
 
 def test_port_forwards_use_private_sockets_and_clean_up(three: Place) -> None:
