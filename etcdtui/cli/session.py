@@ -84,7 +84,7 @@ def opened(
                 run(open_provider(other, ask=ask, prompter=terminal_prompter()), other)
             )
         if not session.read_only and args.command != "plans":
-            require_one_cluster(args, config, profile, session)
+            require_one_cluster(args, config, session)
         yield session
 
 

@@ -1,4 +1,4 @@
-"""Keeps a change off the default profile while ``ETCDCTL_ENDPOINTS`` selects another cluster.
+"""Keeps a change or a backup off the default profile while ``ETCDCTL_ENDPOINTS`` selects another cluster.
 
 etcdctl's commands follow the variable, so one script would read one cluster and change the other.
 """
@@ -8,7 +8,7 @@ import contextlib
 import os
 
 from etcdtui.cli.target import has_selector, plain_profile
-from etcdtui.config.profiles import Config, EndpointsProfile, Profile
+from etcdtui.config.profiles import Config, EndpointsProfile
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, GuardRefused
 from etcdtui.model.text import sanitize
@@ -19,11 +19,12 @@ from etcdtui.runtime.session import Session
 _TIMEOUT = 5.0
 
 
-def require_one_cluster(args: argparse.Namespace, config: Config, profile: Profile, session: Session) -> None:
+def require_one_cluster(args: argparse.Namespace, config: Config, session: Session) -> None:
     """Raise GuardRefused unless the variable is known to select the cluster of the default profile."""
-    if has_selector(args) or profile.name != config.default or not os.environ.get("ETCDCTL_ENDPOINTS"):
+    if has_selector(args) or session.profile != config.default or not os.environ.get("ETCDCTL_ENDPOINTS"):
         return
 
+    profile = config.profiles[session.profile]
     other = plain_profile(args, config, os.environ)
     if isinstance(profile, EndpointsProfile) and _addresses(other) <= _addresses(profile):
         return
@@ -35,7 +36,7 @@ def require_one_cluster(args: argparse.Namespace, config: Config, profile: Profi
     relation = "may be" if cluster_id is None else "is"
     raise GuardRefused(
         f"ETCDCTL_ENDPOINTS ({endpoints}) {relation} another cluster than the default profile {profile.name}",
-        f"name the cluster to change: {profile.name}, or --endpoints {endpoints}",
+        f"name the cluster: {profile.name}, or --endpoints {endpoints}",
     )
 
 

@@ -140,6 +140,7 @@ def test_other_surplus_is_refused_in_a_terminal(shell, prod):
     [
         "put /flag on stagign", "put /flag on stg", "put staging /flag on", "del /flag stagign",
         "del /flag STAGING", "del /flag stag", "get /flag stagign", "member list stagign",
+        "del /flag stg", "del /flag staging-cluster", "put /flag on staging-cluster",
     ],
 )  # fmt: skip
 def test_misspelled_profile_is_refused_in_a_script(script, prod, line):
@@ -162,7 +163,12 @@ def test_script_that_names_no_profile_behaves_like_etcdctl(script, prod):
 
 def test_change_is_refused_if_the_variable_selects_another_cluster(script, prod, staging):
     (url,) = staging.urls()
-    for line in ("purge /orders/ --yes", "compact --keep 0 --yes", "undelete /orders/ --yes"):
+    for line in (
+        "purge /orders/ --yes",
+        "compact --keep 0 --yes",
+        "undelete /orders/ --yes",
+        "snapshot save",
+    ):
         refused = script(line, ETCDCTL_ENDPOINTS=url)
         assert refused.returncode == 3 and "is another cluster than the default profile" in refused.stderr
     assert prod.keys("/orders/") and staging.keys("/orders/")

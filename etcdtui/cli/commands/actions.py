@@ -370,6 +370,9 @@ def _stopped(
 def _hint(result: Result) -> str:
     if result.outcome is Outcome.REFUSED and result.overridable:
         return f" ({how_to_waive(result.waivable, result.plan.short_name)})"
+    if result.loses_data and result.waivable:
+        checks = sanitize(",".join(result.waivable))
+        return f" (to give up the data and accept the risk, add --accept-data-loss --waive {checks})"
     if result.loses_data:
         return " (to give up the data, add --accept-data-loss)"
     if result.outcome is Outcome.UNKNOWN and not result.can_resume:

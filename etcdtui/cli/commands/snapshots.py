@@ -29,6 +29,7 @@ from etcdtui.cli.target import (
     profile_names,
     read_config,
 )
+from etcdtui.cli.variable_target import require_one_cluster
 from etcdtui.config.profiles import Config, Snapshots
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState
@@ -84,6 +85,8 @@ def save(args: argparse.Namespace) -> int:
             raise UsageError("--file cannot be used with several clusters", "use --directory")
         return run_on_each(profiles, args, partial(_reply, args, config))
     with opened(args, config) as session:
+        if not as_etcdctl:
+            require_one_cluster(args, config, session)
         saved = _save(args, config, session, has_bar=can_redraw(sys.stderr))
     if as_etcdctl:
         if saved.deleted:

@@ -153,10 +153,16 @@ def _report_surplus(
 
 
 def _similar(word: str, names: Collection[str], similarity: float) -> str | None:
-    """Return the profile of which a word is a misspelling or an abbreviation."""
+    """Return the profile of which a word is a misspelling or another form."""
     word = word.casefold()
     folded = {name.casefold(): name for name in sorted(names)}
     matches = get_close_matches(word, folded, 1, similarity)
-    if len(word) >= _MIN_ABBREVIATION:
-        matches += (name for name in folded if name.startswith(word))
+    matches += (name for name in folded if _abbreviates(word, name) or _abbreviates(name, word))
     return folded[matches[0]] if matches else None
+
+
+def _abbreviates(short: str, long: str) -> bool:
+    """Return whether a word is another one with letters left out, as in prod for production, or stg."""
+    letters = iter(long)
+    is_part = all(letter in letters for letter in short)
+    return is_part and len(short) >= _MIN_ABBREVIATION and short[0] == long[0]

@@ -684,7 +684,7 @@ class _Run:
         loses_data = can_pass and any(v.loses_data for v in left)
         if can_pass:
             self.waivable = waivable(left)
-        reasons = "; ".join(verdict.reason for verdict in refused)
+        reasons = "; ".join(verdict.reason for verdict in left)
         is_final = any(verdict.lift is Lift.NEW_PLAN for verdict in left)
         self._refuse(
             step, reasons, overridable=can_pass and not loses_data, loses_data=loses_data, final=is_final

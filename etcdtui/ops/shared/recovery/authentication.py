@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping
 
 from etcdtui.errors import EtcdtuiError
-from etcdtui.model.notes import Note, effect, harm
+from etcdtui.model.notes import Note, effect, harm, task
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown, split
 from etcdtui.model.waivers import Risk
@@ -45,6 +45,7 @@ def authentication_notes(
         f"the snapshot has no authentication, but {cluster}, so {OPEN_TO_ALL}: "
         f"choose a later snapshot, or keep clients away until you have run {Command('auth-enable')}",
     )
+    yield task("the snapshot has no authentication, so turn it on", Command("auth-enable"))
 
 
 def _is_on(request: Request, held: Mapping[str, StoredData]) -> bool | Unknown:

@@ -83,8 +83,8 @@ def _quorum_lost(args: QuorumLost, state: ClusterState) -> Answer:
     if not state.members_known:
         text = "the member list is unknown, so a lost quorum cannot be confirmed"
         if state.members_error:
-            text += f": {sanitize(state.members_error, 200)}"
-        return Refusal(text, Lift.WAIVER)
+            text += f" ({sanitize(state.members_error, 200)})"
+        return Refusal(f"{text}: first try to start the members", Lift.WAIVER)
     if status.has_quorum:
         return Refusal(
             f"the cluster has its quorum ({status.sentence()}): replace the failed members instead"

@@ -24,6 +24,7 @@ from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.local.provider import LocalProvider
 from etcdtui.providers.offline import sole_member
 from etcdtui.runtime.session import Session
+from etcdtui.suggestions import Command
 from tests.ops.actions.recovery.stores import NAME, saved, value
 from tests.providers.local.support import etcdctl, node
 from tests.support.consoles import cluster, console, cut_off, do, done, prepare, ready
@@ -72,6 +73,7 @@ def test_snapshot_becomes_a_new_cluster_on_the_same_nodes(tmp_path: Path, versio
         etcdctl(provider, "auth", "enable")
         opening = prepare(session, "restore", options={"snapshot": file})
         assert "access-kept" in refusing(session, opening)
+        assert Command("auth-enable") in [note.command for note in opening.notes]
 
 
 @pytest.mark.timeout(240)
