@@ -129,7 +129,7 @@ def make_safe(plan: Plan, situation: Situation) -> Plan:
     plan = _record_review(plan, situation)
     plan = review(all_preconditions(), situation.facts(plan))
     if not situation.is_reviewed:
-        # Nobody is there to accept a risk, and a refusal would leave the change half done.
+        # The operator cannot be asked, and a refusal would leave the change half done.
         return replace(plan, notes=tuple(replace(note, risk=None) for note in plan.notes))
 
     earlier = situation.interrupted.forward.all_steps if situation.interrupted else ()

@@ -266,7 +266,7 @@ class Fleet:
         return opened.provider
 
     def _environ(self) -> Mapping[str, str]:
-        """If the console began with one cluster, the password in the environment belongs to that one."""
+        """If the console began with one cluster, the password in the environment is only for it."""
         with self._lock:
             clusters = list(self._clusters.values())
         if any(cluster.adopted for cluster in clusters):

@@ -142,7 +142,7 @@ def _print_warnings(
 ) -> None:
     """Print the warnings of a plan that runs without a review."""
     for warning in warnings_of(plan, verdicts):
-        # Such a text answers a heading of the review.
+        # The text of these topics is unclear without its heading.
         heading = f"{LABELS[warning.topic].lower()}: " if warning.topic in LABELS else ""
         text = _named(session, warning.sentence(target_arguments(args, session.profile if cluster else "")))
         print(f"warning: {cluster}{heading}{text}", file=sys.stderr)

@@ -326,7 +326,7 @@ def verify(args: argparse.Namespace) -> int:
 
 
 def _flaw(record: Origin) -> str:
-    """Return what was wrong with an intact snapshot when it was saved."""
+    """Return the flaw that an intact snapshot had when it was saved."""
     if record.suspicion:
         return f"its data may be wrong: {sanitize(record.suspicion, 200)}"
     return "its v2 keys may be missing" if record.v2 and not record.v2.is_complete else ""

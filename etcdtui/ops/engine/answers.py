@@ -41,7 +41,7 @@ _UNNAMED = Check("")
 
 
 class Lift(Enum):
-    """What lets a plan pass a refusal."""
+    """The way past a refusal."""
 
     CONFIRMATION = auto()
     """For an outage: the cluster's name at the prompt if the action intends it, or else a waiver."""

@@ -317,7 +317,7 @@ class RunningChecks:
         passed_at = self._passed_at[precondition]
         if not precondition.is_slow(facts.provider) or passed_at is None:
             return False
-        # A refusal may have the name of its risk, so any precondition may be the one that has refused.
+        # A refusal may have the name of its risk, so it may come from any precondition.
         return not facts.plan.refusals and time.monotonic() - passed_at < REUSE_PERIOD
 
     def _attempt(self, precondition: Precondition, occasions: Iterable[Facts]) -> Evaluation:

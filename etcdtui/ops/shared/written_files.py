@@ -21,7 +21,7 @@ def _record(provider: Provider, backup_id: str) -> Path:
 
 
 def written(provider: Provider, backup_id: str) -> set[str]:
-    """Return the checksums of what the steps with this backup ID have written. Empty if unknown."""
+    """Return the checksums of the files that the steps with this backup ID have written. Empty if unknown."""
     with suppress(OSError, UnicodeError):
         return set(_record(provider, backup_id).read_text().split())
     return set()

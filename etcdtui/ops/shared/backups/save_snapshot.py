@@ -175,7 +175,7 @@ class SaveResult(NamedTuple):
 
 
 class Destination(NamedTuple):
-    """Where and how a snapshot is stored."""
+    """The place, name and retention of a new snapshot."""
 
     store: SnapshotStore
     cluster: str

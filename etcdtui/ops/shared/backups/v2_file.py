@@ -19,7 +19,7 @@ class V2Keys(NamedTuple):
     store: V2Store | None = None
     """None if there is nothing to save or to restore."""
     problem: str = ""
-    """Says what may be missing, and why."""
+    """Names the keys that may be missing, and the reason."""
 
     @property
     def keys(self) -> tuple[str, ...]:

@@ -19,7 +19,7 @@ OPEN_TO_ALL = "anyone could read and write all keys"
 def authentication_notes(
     request: Request, held: Mapping[str, StoredData], *, is_kept: bool
 ) -> Iterator[Note]:
-    """Describe what a snapshot does to authentication, and refuse if it turns it off.
+    """Describe a snapshot's effect on authentication, and refuse if it turns it off.
 
     Args:
         held: the data of the nodes whose members do not respond.

@@ -54,7 +54,7 @@ def _authentication(request: Request, *, with_users: bool) -> str:
 
 def _safe_upgrade(request: Request) -> str:
     if planner_for(request.provider).starts_together:
-        return "make sure that nobody adds a user or sets a password until the upgrade has finished"
+        return "make sure that no client adds a user or sets a password during the upgrade"
     if request.provider.host_access is not None:
         # The version of a stopped host is unknown, so it cannot be upgraded.
         return (

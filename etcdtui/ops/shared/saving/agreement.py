@@ -84,7 +84,7 @@ def _group(reader: Reader, state: ClusterState, rows: Sequence[EndpointRow]) -> 
 
     previous: Groups = []
     for attempt in range(_ROUNDS):
-        # For the revision of a compaction, etcd returns an error or a cached hash. 0 hashes everything anew.
+        # For the revision of a compaction, etcd returns an error or a cached hash. 0 hashes everything again.
         wanted = 0 if attempt % 2 else revision
         hashes = parallel("hash", partial(_hash, reader, wanted, timeout), rows)
         answers = [(row, answer) for row, answer in zip(rows, hashes, strict=True) if answer is not None]

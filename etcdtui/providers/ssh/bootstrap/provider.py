@@ -399,7 +399,7 @@ class SshBootstrapProvider(SshProvider):
         return replace(operation, perform=perform)
 
     def _forget_members(self) -> None:
-        """Detect the hosts again, so that a new cluster does not take after one that is gone."""
+        """Detect the hosts again, so that a new cluster gets no settings of a destroyed cluster."""
         with suppress(ProviderError):
             steps.run_on_all(self.host(name).refresh for name in self._members)
 

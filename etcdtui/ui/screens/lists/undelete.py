@@ -123,7 +123,7 @@ class UndeleteScreen(ListScreen[_Row, bool]):
         self._rows: list[_Row] = []
         self._marked: set[bytes] = set()
         self._has_marked_all = False
-        """Whether the marks were set without a look at the separate deletions."""
+        """Whether the marks were set for all deletions at once."""
         self._left_out = Counter[str]()
         """The number of Kubernetes objects that are not listed, by reason."""
         self._changes = Counter[str]()
