@@ -9,10 +9,10 @@ from tests.salvage.samples import copy_data
 pytestmark = pytest.mark.timeout(240)
 
 
-def salvage(cli, aged, name, kind, work):
+def salvage(cli, aged, name, kind, work, *flags):
     data_dir = copy_data(aged.data_dir(name), work / "data")
     damage_member(aged, name, data_dir, kind, aged.seed)
-    result = cli.json("salvage", str(data_dir), "--to", str(work / "rescued.db"), "-o", "json")
+    result = cli.json("salvage", str(data_dir), "--to", str(work / "rescued.db"), "-o", "json", *flags)
     assert "verdict" in result, result
     judgment = judge(aged, data_dir, result["verdict"], work / "rescued.db")
     assert not judgment.faults, (kind, judgment.differences)
@@ -33,7 +33,8 @@ def test_damaged_wal_never_spoils_an_intact_database(aged, cli, tmp_path):
 
 def test_missing_writes_are_reported(aged, cli, tmp_path):
     """Either the member missed the last writes, or its WAL lacks the first ones."""
-    judgment = salvage(cli, aged, aged.deposed or "n1", "database: missing", tmp_path)
+    # Without the database, the settings of authentication may be lost too.
+    judgment = salvage(cli, aged, aged.deposed or "n1", "database: missing", tmp_path, "--waive=access-kept")
     assert judgment.verdict == "may be incomplete" or not judgment.differences
 
 

@@ -129,9 +129,12 @@ def test_console_of_one_profile_lists_the_others(shell, single):
 
 
 @pytest.mark.slow
-def test_cleanup_that_works_prints_no_warning(shell, single):
+def test_cleanup_that_works_warns_only_that_it_is_final(shell, single):
     assert shell.cli("settings", "set", "max-wals=6", "prod", "--yes", "--override=prod").returncode == 0
     assert list(single.directory.rglob("*.before-*"))
 
-    assert "warning" not in shell.run("etcdtui cleanup prod --remove backup --yes").lower()
+    lines = shell.run("etcdtui cleanup prod --remove backup --yes").lower().splitlines()
+    assert [line for line in lines if "warning" in line] == [
+        "warning: undo: not possible: the leftovers are deleted"
+    ]
     assert not list(single.directory.rglob("*.before-*"))

@@ -4,6 +4,7 @@ import hashlib
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from etcdtui.etcd.storage.admin_data import has_authentication
 from etcdtui.etcd.storage.database import File, Tree, read_root
 from etcdtui.model import wire
 
@@ -33,11 +34,6 @@ def read_access(file: File) -> AccessRules:
 
     digests = frozenset(hashlib.sha256(record).digest() for record in records)
     return AccessRules(int.from_bytes(state.get(b"authRevision", b"")), digests)
-
-
-def has_authentication(root: Tree) -> bool:
-    """Return whether clients have to log in. Raises one of `DAMAGED`."""
-    return any(dict(_items(root, b"auth")).get(b"authEnabled", b""))
 
 
 def _items(root: Tree, name: bytes) -> Iterator[tuple[bytes, bytes]]:

@@ -1,4 +1,4 @@
-"""Reads the alarms and users in a snapshot, which a restore brings back together with the keys."""
+"""Reads the alarms and users in a database, which a restore brings back together with the keys."""
 
 from collections.abc import Mapping
 from pathlib import Path
@@ -34,6 +34,12 @@ def read_admin_data(path: Path) -> AdminData:
     except DAMAGED as error:
         raise NodeError(f"{path} is damaged or not a snapshot: {error}", "use another one") from None
     return AdminData(kinds, roles if auth.get(b"authEnabled") == b"\1" else None)
+
+
+def has_authentication(root: Tree) -> bool:
+    """Return whether clients have to log in. Raises one of `DAMAGED`."""
+    bucket = root.bucket(b"auth")
+    return bucket is not None and any(key == b"authEnabled" and any(on) for key, on, _ in bucket.items())
 
 
 def corrupt_members(root: Tree) -> tuple[int, ...]:

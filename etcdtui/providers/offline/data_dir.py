@@ -19,8 +19,7 @@ from typing import NamedTuple, Protocol
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, file_errors, os_errors
-from etcdtui.etcd.storage.access import has_authentication
-from etcdtui.etcd.storage.admin_data import corrupt_members
+from etcdtui.etcd.storage.admin_data import corrupt_members, has_authentication
 from etcdtui.etcd.storage.database import (
     BLOCK,
     DAMAGED,

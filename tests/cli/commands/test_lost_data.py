@@ -250,7 +250,7 @@ def test_recovery_on_another_machine_raises_no_alarm(cli, version):
         stage.put("n2", b"new", 20)
         assert "only copy" not in stage.run("status demo", 1)
         stage.kill("n2", "n3")
-        line = "recover-quorum demo --node n1 --yes --override demo"
+        line = "recover-quorum demo --node n1 --yes --override demo --accept-data-loss"
         assert cli(*line.split(), XDG_STATE_HOME=str(cli.root / "other")).returncode == 0
         stage.assert_no_alarm()
 

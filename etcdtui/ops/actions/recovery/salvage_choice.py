@@ -140,7 +140,12 @@ class NodeCopies:
             figures = f"{plural(other.keys, 'key')} at revision {other.revision}{term}{holes}"
             text = f"not used: {sanitize(node)} has {figures}; to use it, salvage it with {Option('only')}"
 
-            is_ahead = other.revision > used.revision or other.position.term > used.position.term
+            # A whole log of a later term has every committed entry of an earlier one.
+            is_deposed = 0 < other.position.term < used.position.term and not used.holes
+            has_own_writes = other.revision > used.revision and not (
+                is_deposed and other.position.may_precede(used.position)
+            )
+            is_ahead = has_own_writes or other.position.term > used.position.term
             is_same_cluster = not used.cluster_id or other.cluster_id in (0, used.cluster_id)
             may_have_more = is_same_cluster and (is_ahead or (used.holes and not other.holes))
             yield harm(Risk.DATA_LOSS, text) if may_have_more else effect(text)
