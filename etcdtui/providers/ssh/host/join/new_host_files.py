@@ -102,10 +102,7 @@ def files_like(
     flags = _flags_like(pattern, changes, name)
     if manager_type(pattern.manager).has_manifest:
         return {stopped_manifest(pattern.manifest): _manifest(pattern, flags, name)}
-    out: dict[str, str] = {}
-    if pattern.config_file:
-        _require(_FILE.fullmatch(pattern.config_file), name, f"etcdtui does not write {pattern.config_file}")
-        out[pattern.config_file] = regenerate_config(pattern.config_text, {**changes, "log-outputs": None})
+    out = config_like(pattern, changes, name)
     if unit:
         # Ignore the unit's environment files, because they are about to be rewritten.
         unit_argv = start_of(unit, lambda _: "").argv
@@ -152,6 +149,14 @@ def _environment(pattern: SettingsSource, settings: Mapping[str, str], swaps: Ma
         if _ETCDCTL_VARIABLE.fullmatch(line := f"{key}={adapted}"):
             lines.append(line)
     return "\n".join(["# Written by etcdtui.", *lines, ""])
+
+
+def config_like(pattern: SettingsSource, changes: Changes, name: str) -> dict[str, str]:
+    """Return the configuration file by its path, if the sibling has one. See `files_like`."""
+    if not pattern.config_file:
+        return {}
+    _require(_FILE.fullmatch(pattern.config_file), name, f"etcdtui does not write {pattern.config_file}")
+    return {pattern.config_file: regenerate_config(pattern.config_text, {**changes, "log-outputs": None})}
 
 
 def command_like(pattern: SettingsSource, changes: Changes, name: str) -> list[str]:

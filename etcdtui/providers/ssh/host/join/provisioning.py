@@ -27,6 +27,7 @@ from etcdtui.providers.ssh.host.host import RETIRED
 from etcdtui.providers.ssh.host.join.new_host_files import (
     adapt_path,
     command_like,
+    config_like,
     files_like,
     image_of,
     kubespray_host,
@@ -186,6 +187,7 @@ class Provisioning:
             pattern, changes, _ = self.like_sibling(host, sibling, node, {})
             if manager_type(pattern.manager).keeps_command:
                 command_like(pattern, changes, host.name)
+                config_like(pattern, changes, host.name)
             settings = {**pattern.settings, **changes}
             program = program_of(pattern)
             _require_program(host, program, _account(host, sibling, pattern))
@@ -252,6 +254,7 @@ class Provisioning:
             host.data_dir.create(
                 settings["data-dir"], owner(host.files, pattern), settings.get("wal-dir", "")
             )
+            _write_files(host, sibling, pattern, config_like(pattern, changes, host.name))
             log = log_like(sibling.etcd.log_file, settings["data-dir"])
             host.keep_command(command, log, int(_account(host, sibling, pattern)))
             host.forget()
@@ -260,7 +263,9 @@ class Provisioning:
             host.data_dir.create(
                 settings["data-dir"], owner(host.files, pattern), settings.get("wal-dir", "")
             )
-            _write(host, sibling, pattern, texts)
+            _write_files(host, sibling, pattern, texts)
+            manager_type(pattern.manager)(host).reload(enable=pattern.unit if pattern.enabled else "")
+            host.forget(_service_like(sibling, pattern, host))
         host.data_dir.unfence(settings["data-dir"])
         host.probe(full=True)
         return f"{host.name}: set up like {sibling.name}, to join as {name} at {node.peer_url}"
@@ -338,7 +343,9 @@ def _prepare_former_member(host: EtcdHost, node: NewNode, initial_cluster: Mappi
     return f"{host.name}: {'was already prepared' if already else 'prepared'} to join as {node.peer_url}"
 
 
-def _write(host: EtcdHost, sibling: EtcdHost, pattern: SettingsSource, texts: Mapping[str, str]) -> None:
+def _write_files(
+    host: EtcdHost, sibling: EtcdHost, pattern: SettingsSource, texts: Mapping[str, str]
+) -> None:
     """Write the files that start etcd on the host."""
     account = owner(host.files, pattern)
     for path, text in texts.items():
@@ -348,8 +355,6 @@ def _write(host: EtcdHost, sibling: EtcdHost, pattern: SettingsSource, texts: Ma
         if pattern.files.get(path) and not (theirs := permissions_like(host, sibling, path))[0] & 0o007:
             mode, user = theirs
         host.files.write(path, text, mode, user)
-    manager_type(pattern.manager)(host).reload(enable=pattern.unit if pattern.enabled else "")
-    host.forget(_service_like(sibling, pattern, host))
 
 
 def _join_settings(
