@@ -95,6 +95,9 @@ def restore(month: Month, random: Random) -> None:
         month.restores += 1
         month.change("restore", file, "--waive", "quorum-after-loss")
         assert not month.world.etcdctl("get", "mistake")
+        if not isinstance(month.world, HostWorld):
+            # The archives have the only copy of the mistake, so a replacement would not delete the last PVC.
+            month.change("cleanup", "--remove", "archive", "--accept-data-loss")
     finally:
         month.start_writer()
 

@@ -107,6 +107,8 @@ def test_restore_brings_back_the_keys_of_an_encrypted_snapshot(tmp_path, monkeyp
     identity = pytest.importorskip("pyrage").x25519.Identity.generate()
     (tmp_path / "key").write_text(str(identity))
     monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path / "data"))
+    # Other tests use the real cache at the same time.
+    monkeypatch.setattr(paths, "snapshot_cache_dir", lambda: tmp_path / "cache")
     with v2_cluster(tmp_path, 1) as (_, session, gateway):
         saved = {key: gateway.v2("PUT", key, value="é") for key in ("/pg/deleted", *hidden)}
         saved["/pg/leader"] = gateway.v2("PUT", "/pg/leader", value="a", ttl=9000)

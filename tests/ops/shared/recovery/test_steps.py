@@ -120,7 +120,7 @@ def test_quorum_gone_guard_passes_only_for_a_permanent_loss(
 
 def test_quorum_gone_guard_reports_why_the_member_list_is_unknown() -> None:
     state = replace(DOWN, members_known=False, members_error="request timed out")
-    assert evaluate(GONE, state).reason.endswith("cannot be confirmed: request timed out")
+    assert evaluate(GONE, state).reason.endswith("(request timed out): first try to start the members")
 
 
 def test_quorum_gone_guard_ignores_nodes_with_rolled_back_data() -> None:
@@ -226,7 +226,8 @@ def test_snapshot_without_authentication_is_refused_on_any_sign_of_a_login(
     with patch.object(type(request.provider.observer), "etcd_user", return_value=has_login or None):
         risks = [note.risk for note in authentication_notes(request, held, is_kept=False)]
         assert not any(note.risk for note in authentication_notes(request, held, is_kept=True))
-    assert risks == ([Risk.OPEN_ACCESS] if is_refused else [])
+    # The second note is the task to turn authentication on again.
+    assert risks == ([Risk.OPEN_ACCESS, None] if is_refused else [])
 
 
 def test_scaling_back_is_suggested_only_if_enough_nodes_are_reachable() -> None:
