@@ -978,7 +978,7 @@ def _with_client_urls(known: Detection) -> DetectedService:
     if etcd.is_plain and known.hidden_settings is None:
         if etcd.settings.get("advertise-client-urls"):
             urls = () if is_local_only(etcd.settings) and not known.is_confirmed else None
-        elif etcd.peer_urls or known.is_confirmed:
+        elif etcd.peer_urls or etcd.settings.get("initial-cluster") or known.is_confirmed:
             urls = listening_urls(etcd.settings)
     return replace(etcd, reached_at=urls)
 
