@@ -344,7 +344,7 @@ def test_member_with_a_damaged_wal_is_replaced_instead_of_started(tmp_path: Path
 
         with contextlib.closing(open_demo(tmp_path / "c")) as again, console(again, tmp_path) as session:
             try:
-                assert [node.name for node in again.nodes() if node.pid] == ["n1", "n3"]
+                assert [node.name for node in again.nodes() if node.pid] == ["n1", "n3"], again.notes
                 assert "its WAL cannot be read after raft index" in again.notes[0]
                 ready(session, answering=2)
                 with pytest.raises(DataDamaged, match="its WAL cannot be read"):

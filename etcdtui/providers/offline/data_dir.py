@@ -194,7 +194,8 @@ class Gap:
 
 def find_gap(held: Mapping[str, StoredData], quorum: int) -> Gap | None:
     """Return the gap if a quorum of nodes lacks entries that are known to be committed, otherwise None."""
-    keeper = max(held, key=lambda name: held[name].committed, default="")
+    # The database of a node with a damaged WAL proves the same commits as a whole log.
+    keeper = max(held, key=lambda name: (held[name].committed, held[name].progress), default="")
     if not keeper:
         return None
 

@@ -58,6 +58,13 @@ def test_gap_is_found_if_a_quorum_lacks_committed_entries() -> None:
     assert find_gap(foreign, 2) is None
 
 
+def test_whole_log_is_preferred_to_a_damaged_one_with_the_same_commits() -> None:
+    held = disks(700, 700, 690)
+    held["n1"] = replace(held["n1"], raft_index=10)
+    gap = find_gap(held, 2)
+    assert gap is not None and (gap.keeper, list(gap.lacks), gap.can_lead) == ("n2", ["n3", "n1"], True)
+
+
 @pytest.mark.parametrize(
     ("state", "held", "steps", "says"),
     [
