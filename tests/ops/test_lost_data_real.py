@@ -336,6 +336,9 @@ def test_member_with_a_damaged_wal_is_replaced_instead_of_started(tmp_path: Path
     with cluster(tmp_path / "c") as provider:
         wait_healthy(provider)
         put(provider, "n1", 10)
+        # A leader that stops with the others may commit an entry that only its own files prove.
+        provider.plan_stop("n2").run()
+        wait_until(lambda: keys(provider, "n1") == keys(provider, "n3") == 10, "the others have caught up")
         provider.shutdown(everything=True)
         (wal,) = data(provider, "n2").glob("member/wal/*.wal")
         with wal.open("r+b") as stream:
