@@ -47,22 +47,19 @@ def _from_data(host: EtcdHost) -> MemberHint | None:
     etcd = host.etcd
     if etcd.found is not None and etcd.found.stored.members:
         # The operator may still have to choose among its directories.
-        return hint_of(etcd.found.stored)
+        return _of(etcd.found.stored)
     if not etcd.data_dir.startswith("/"):
         return None
 
     with suppress(ProviderError):
         stored = read_cluster(host.name, files_at(host, etcd.data_dir, etcd.wal_dir))
         if stored.members:
-            return hint_of(stored)
+            return _of(stored)
     return None
 
 
-def hint_of(stored: StoredCluster) -> MemberHint:
-    # After a recovery or a restore, the database of etcd 3.4 also lists the former members at these URLs.
-    current = [stored.own_member] if stored.own_member else []
-    by_urls = {member.peer_urls: member for member in (*stored.members, *current)}
-    return MemberHint(tuple(by_urls.values()), stored.data.cluster_id, stored.data.progress)
+def _of(stored: StoredCluster) -> MemberHint:
+    return MemberHint(stored.members, stored.data.cluster_id, stored.data.progress)
 
 
 def _from_settings(host: EtcdHost) -> MemberHint:

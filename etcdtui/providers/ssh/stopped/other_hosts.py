@@ -48,9 +48,9 @@ class OtherHosts:
         if members := self.newest.members:
             nodes = [host for host in hosts if not host.available]
             placed = {url for host in nodes for url in host.etcd.peer_urls}
-            unseen = [
-                member for member in members if placed.isdisjoint(member.peer_urls) and not member.is_learner
-            ]
+            # After a rebuild, the database of etcd 3.4 also lists the former members at the same URLs.
+            voters = {member.peer_urls: member for member in members if not member.is_learner}
+            unseen = [member for urls, member in voters.items() if placed.isdisjoint(urls)]
             # A node whose settings are unknown probably has one of them.
             if len(unseen) <= sum(not host.etcd.peer_urls for host in nodes):
                 return ()

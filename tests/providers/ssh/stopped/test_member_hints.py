@@ -1,12 +1,19 @@
-"""The member list that is taken from a stopped node's database."""
+"""The members that a stopped node's database lists, and that have no host. The host is a stand-in."""
+
+from types import SimpleNamespace
+from unittest.mock import patch
+
+import pytest
 
 from etcdtui.model.cluster import Member
-from etcdtui.providers.offline.data_dir import StoredData
-from etcdtui.providers.offline.members import StoredCluster
-from etcdtui.providers.ssh.stopped.hints import hint_of
+from etcdtui.providers.ssh.stopped.hints import MemberHint
+from etcdtui.providers.ssh.stopped.other_hosts import OtherHosts
 
 
-def test_former_member_at_the_same_urls_is_left_out():
-    own, former = (Member(member_id, "n1", ("http://localhost:2380",)) for member_id in (1, 2))
-    other = Member(3, "n3", ("http://n3:2380",))
-    assert hint_of(StoredCluster(StoredData("/data", 7, 1), (own, former, other))).members == (own, other)
+@pytest.mark.parametrize(("second", "unseen"), [("localhost", ()), ("n2", ("localhost", "n2"))])
+def test_former_member_at_the_same_urls_needs_no_host(second, unseen):
+    members = Member(1, "n1", ("http://localhost:2380",)), Member(2, "n1", (f"http://{second}:2380",))
+    host = SimpleNamespace(available=False, etcd=SimpleNamespace(peer_urls=()))
+    others = OtherHosts(SimpleNamespace(confirmed=lambda: [host]), None, None)
+    with patch.object(OtherHosts, "newest", MemberHint(members)):
+        assert others.unseen_members() == unseen
