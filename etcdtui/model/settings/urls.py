@@ -29,6 +29,12 @@ def split_urls(text: str) -> tuple[str, ...]:
     return tuple(url.strip() for url in text.split(",") if url.strip())
 
 
+def cluster_entries(text: str) -> list[tuple[str, str]]:
+    """Return the name and the peer URL of each entry of ``initial-cluster``."""
+    pairs = (entry.partition("=") for entry in split_urls(text))
+    return [(name, url) for name, _, url in pairs]
+
+
 def valid_urls(text: str) -> tuple[str, ...]:
     """Return the URLs of a setting, or none if etcd rejects it: its hosts and ports would be guesses."""
     urls = split_urls(text)

@@ -17,7 +17,7 @@ from etcdtui.model.health import Step
 from etcdtui.model.observed.evidence import parse_address
 from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.setting import describe, flag_name
-from etcdtui.model.settings.urls import split_urls, valid_urls
+from etcdtui.model.settings.urls import cluster_entries, split_urls, valid_urls
 from etcdtui.model.settings.values import is_per_member, is_setting
 from etcdtui.model.text import sanitize
 
@@ -59,8 +59,7 @@ def _lists_no_peer(incident: Incident, row: EndpointRow) -> bool:
 
 
 def _entries(settings: MemberSettings) -> list[tuple[str, str]]:
-    pairs = (entry.partition("=") for entry in split_urls(settings.get("initial-cluster")))
-    return [(name, url) for name, _, url in pairs]
+    return cluster_entries(settings.get("initial-cluster"))
 
 
 def _from_member_list(incident: Incident, row: EndpointRow, added: Member) -> Iterator[Difference]:

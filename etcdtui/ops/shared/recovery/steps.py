@@ -9,6 +9,7 @@ from etcdtui.errors import EtcdtuiError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node
 from etcdtui.model.notes import Note, Topic, effect, harm, task, warning
 from etcdtui.model.settings.effective import moved_peer_urls
+from etcdtui.model.settings.urls import cluster_entries, valid_urls
 from etcdtui.model.state.membership import cluster_id, member_id
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.text import name_list, plural, sanitize
@@ -220,9 +221,21 @@ def peer_urls(provider: Provider, row: EndpointRow | None, node: Node) -> tuple[
     urls = node.peer_urls
     if row is not None and row.member is not None:
         urls = new_peer_urls(provider, node, row.member.peer_urls) or row.member.peer_urls
+    urls = urls or _initial_peer_urls(provider, node)
     if not urls:
         raise UsageError(f"{sanitize(node.name)}: its peer URL is not known", "start it, or configure it")
     return urls
+
+
+def _initial_peer_urls(provider: Provider, node: Node) -> tuple[str, ...]:
+    """Return a node's own entries in ``initial-cluster``. They may be outdated, so they come last."""
+    if provider.inspector.node_config is None:
+        return ()
+    try:
+        listed = provider.inspector.node_config(node.name).settings.get("initial-cluster")
+    except EtcdtuiError:
+        return ()
+    return valid_urls(",".join(url for name, url in cluster_entries(listed) if name == node.member_name))
 
 
 def archive_step(provider: Provider, node: Node, archive_id: str, *, optional: bool = False) -> Step:

@@ -429,8 +429,7 @@ class EtcdHost(Host):
         unit = known.probe.unit if known.probe else {}
         return Node(
             name=self.name, run_state=state, detail=detail, pid=pid, member_name=detected.member_name,
-            peer_urls=detected.peer_urls or detected.listed_peer_urls,
-            client_urls=detected.client_urls, data_dir=detected.data_dir,
+            peer_urls=detected.peer_urls, client_urls=detected.client_urls, data_dir=detected.data_dir,
             is_restarting=state is RunState.FAILED and is_restarting(known.probe or ProbeResult(), detected),
             run=str(pid or "") if detected.is_pod else "",
             memory_limit=int(limit) if (limit := unit.get("MemoryMax", "")).isdecimal() else None,

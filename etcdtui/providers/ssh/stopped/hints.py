@@ -5,7 +5,7 @@ from typing import NamedTuple
 from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import Member
-from etcdtui.model.settings.effective import split_urls
+from etcdtui.model.settings.urls import cluster_entries
 from etcdtui.providers.offline.members import StoredCluster, read_cluster
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.settings.addresses import with_host
@@ -65,8 +65,7 @@ def _of(stored: StoredCluster) -> MemberHint:
 def _from_settings(host: EtcdHost) -> MemberHint:
     etcd = host.etcd
     urls: dict[str, tuple[str, ...]] = {}
-    for entry in split_urls(etcd.settings.get("initial-cluster", "")):
-        name, _, url = entry.partition("=")
+    for name, url in cluster_entries(etcd.settings.get("initial-cluster", "")):
         urls[name] = (*urls.get(name, ()), url)
 
     if len(urls) > 1:

@@ -38,7 +38,7 @@ from tests.ops.actions.recovery.together import TogetherProvider
 from tests.ops.actions.rolling.planning import says
 from tests.ops.random_worlds import peer
 from tests.ops.reviews import evaluate
-from tests.ops.shared.nodes.disks import EMPTY, Disks, full
+from tests.ops.shared.nodes.disks import EMPTY, Disks, Hosts, full
 from tests.ops.worlds import CLUSTER, ManagingProvider, OrchestratedProvider, PlanningProvider, stubs
 
 STOPPED, FAILED, UNKNOWN = RunState.STOPPED, RunState.FAILED, RunState.UNKNOWN
@@ -262,6 +262,14 @@ def test_data_is_inspected_only_for_unresponsive_members() -> None:
     pairs = steps.pairs_of(asked(replace(away, rows=tuple(rows))))
     assert steps.held_clusters(pairs, {"n2": full(2), "n3": EMPTY}) == (7, CLUSTER)
     assert steps.held_clusters([(None, shot.nodes[0])], {"n3": EMPTY}) == ()
+
+
+def test_initial_cluster_gives_the_peer_url_only_if_nothing_else_does() -> None:
+    row, node = steps.pairs_of(asked(seen(3)))[0]
+    node = replace(node, peer_urls=(), member_name="a")
+    provider = Hosts().having(flags=["--initial-cluster=a=http://localhost:2380,b=http://b:2380"])
+    assert steps.peer_urls(provider, None, node) == ("http://localhost:2380",)
+    assert steps.peer_urls(provider, row, node) == ("http://10.0.0.1:2380",)
 
 
 def test_peer_urls_come_from_the_member_or_else_from_its_node() -> None:

@@ -280,12 +280,6 @@ class DetectedService:
     def peer_urls(self) -> tuple[str, ...]:
         return valid_urls(self.settings.get("initial-advertise-peer-urls", ""))
 
-    @property
-    def listed_peer_urls(self) -> tuple[str, ...]:
-        """Its own entries in ``initial-cluster``. They also name a peer URL that is etcd's default."""
-        entries = (entry.partition("=") for entry in self.settings.get("initial-cluster", "").split(","))
-        return valid_urls(",".join(url for name, _, url in entries if name.strip() == self.member_name))
-
 
 def exclude_unrelated_processes(
     probe: ProbeResult, configured: ServiceSettings, known: DetectedService, login: int
