@@ -135,6 +135,7 @@ from etcdtui.ops.shared.maintenance.checks import (
     check_can_defragment,
     check_revision_exists,
 )
+from etcdtui.ops.shared.nodes.comeback import check_comeback
 from etcdtui.ops.shared.nodes.proposed import show_proposals
 from etcdtui.ops.shared.nodes.remaining_steps import (
     check_election,
@@ -241,6 +242,7 @@ PRECONDITIONS = (
     Precondition("complete-leader", (StartNode,), check_election, Repeat.NEVER),
     Precondition("has-quorum", (AddMember, PromoteMember, RemoveMember), check_quorum_returns, Repeat.NEVER),
     Precondition(JoinIsCertain.check, (SetSize, ReplaceVolume), check_pods_join),
+    Precondition(PodReturns.check, _ALL_STEPS, check_comeback, is_slow=_always),
     Precondition(PodReturns.check, _ALL_STEPS, check_pods_return, is_slow=_always),
     Precondition("hold", _START_PODS, check_hold_can_end, Repeat.NEVER),
     Precondition(OwnerPaused.check, _ALL_STEPS, check_owner_paused, Repeat.NEVER),

@@ -9,7 +9,8 @@ from collections.abc import Sequence
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note, Topic, effect, warning
 from etcdtui.model.state.quorum import is_healthy_voter, quorum_of, quorum_status
-from etcdtui.model.text import plural
+from etcdtui.model.text import name_list, plural
+from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.base import VERBS, Trait
 from etcdtui.ops.arguments.expectations import WritesKept
 from etcdtui.ops.arguments.maintenance import Defragment, DisarmAlarm, VerifyWrites
@@ -26,11 +27,13 @@ from etcdtui.ops.arguments.nodes import (
 )
 from etcdtui.ops.arguments.rolling import MoveLeader
 from etcdtui.ops.engine.answers import Answer
+from etcdtui.ops.engine.assurances import Stake
 from etcdtui.ops.engine.cancelling import left_down
 from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.outage import restarts_only_voter
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.safety.closing import gives_up_quorum
+from etcdtui.ops.engine.stakes import nodes_at_stake
 
 LABELS = {Topic.LOSS: "Data loss", Topic.OUTAGE: "Writes", Topic.UNDO: "Undo"}
 _TRANSIENT = (
@@ -38,6 +41,11 @@ _TRANSIENT = (
     VerifyWrites,
 )  # fmt: skip
 """The verbs that change no key, setting or membership."""
+_QUESTIONS = {
+    Stake.STOP: "whether the data outlasts a stop",
+    Stake.START: "whether this is the data that was used last",
+    Stake.REMOVAL: "whether the data has writes of its own",
+}
 
 
 def impact(plan: Plan, verdicts: Sequence[Answer], state: ClusterState | None) -> dict[Topic, list[Note]]:
@@ -50,7 +58,7 @@ def impact(plan: Plan, verdicts: Sequence[Answer], state: ClusterState | None) -
     if any(map(_protects_data, verdicts)):
         stated[Topic.LOSS].insert(0, warning("possible, as explained above"))
     return {
-        Topic.LOSS: stated[Topic.LOSS] or [_loss(plan)],
+        Topic.LOSS: stated[Topic.LOSS] or _loss(plan, state),
         Topic.OUTAGE: stated[Topic.OUTAGE] or [_writes(plan, state)],
         Topic.UNDO: stated[Topic.UNDO] or [_undo(plan)],
     }
@@ -63,14 +71,34 @@ def _protects_data(verdict: Answer) -> bool:
     return not verdict.ok and (verdict.loses_data or verdict.check.is_a(KeepsData, DataIsOlder))
 
 
-def _loss(plan: Plan) -> Note:
+def _loss(plan: Plan, state: ClusterState | None) -> list[Note]:
     if plan.has(Trait.REPLACES_DATA) or (plan.undoes and plan.removes_cluster):
-        return warning("possible: the current data is taken out of service")
+        return [warning("possible: the current data is taken out of service")]
     if deleting := [step for step in plan.steps if step.has(Trait.DELETES_DATA)]:
-        return warning(f"data is deleted in {_name_steps(deleting)}")
+        return [warning(f"data is deleted in {_name_steps(deleting)}")]
     if unknown := [step for step in plan.steps if step.verb not in VERBS]:
-        return effect(f"unknown for {_name_steps(unknown)}")
-    return effect("none expected")
+        return [warning(f"not checked: {_name_steps(unknown)} is from another etcdtui version")]
+    if state is None:
+        return [warning("not checked: the cluster has not been read")]
+
+    nodes: dict[str | Unknown, list[str]] = {}
+    for stake in Stake:
+        for node in nodes_at_stake(plan.steps, stake, state):
+            nodes.setdefault(_basis(plan, stake, node, state), []).append(node)
+    gaps = [(why, names) for why, names in nodes.items() if isinstance(why, Unknown)]
+    if gaps:
+        return [warning(f"not checked for {name_list(names)}: {why.reason}") for why, names in gaps]
+    bases = "; ".join(basis for basis in nodes if isinstance(basis, str))
+    return [effect(f"none expected: {bases or 'nothing is stopped or deleted'}")]
+
+
+def _basis(plan: Plan, stake: Stake, node: str, state: ClusterState) -> str | Unknown:
+    """Return what the checks have established about one stake."""
+    bases = [given.basis for given in plan.assurances if (given.stake, given.node) == (stake, node)]
+    if stake is Stake.START and state.leader_id is not None and state.data_loss is None:
+        bases.insert(0, "the leader has all writes")
+    gap = next((basis for basis in bases if isinstance(basis, Unknown)), None)
+    return gap or next(iter(bases), Unknown(_QUESTIONS[stake]))
 
 
 def _writes(plan: Plan, state: ClusterState | None) -> Note:

@@ -46,6 +46,7 @@ from etcdtui.ops.arguments.purposes import Purpose, purpose_of
 from etcdtui.ops.engine.answers import AnyCheck as AnyCheck
 from etcdtui.ops.engine.answers import Check as Check
 from etcdtui.ops.engine.answers import Lift, Refusal
+from etcdtui.ops.engine.assurances import Assurance
 from etcdtui.ops.engine.data_seen import DataSeen
 from etcdtui.ops.engine.plan_migration import notes_of, saved_plan
 from etcdtui.paths import read_private
@@ -259,6 +260,8 @@ class Plan:
     """Whether others have replaced the data since the stale plan, so that an undo leaves its steps alone."""
     is_ad_hoc: bool = field(default=False, compare=False)
     """Whether the cluster has no profile. It is not stored; `lookup.moved_to` sets it for a stored plan."""
+    assurances: tuple[Assurance, ...] = field(default=(), compare=False)
+    """The proofs for the review's line about data loss. They are not stored, so each review needs its own."""
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "location", self.location.with_place(self.place))
@@ -339,7 +342,7 @@ class Plan:
 
     def to_json(self) -> dict[str, Any]:
         values = asdict(self)
-        del values["is_ad_hoc"]
+        del values["is_ad_hoc"], values["assurances"]
         return {**values, "refusals": [_stored_refusal(refusal) for refusal in self.refusals]}
 
     @classmethod
@@ -348,7 +351,7 @@ class Plan:
         stored = msgspec.convert(data, dict[str, Any])
         refusals = msgspec.convert(stored.get("refusals", ()), list[dict[str, Any]])
 
-        plan = msgspec.convert({**stored, "refusals": ()}, cls)
+        plan = msgspec.convert({**stored, "refusals": (), "assurances": ()}, cls)
         msgspec.convert({"options": plan.options}, dict[str, dict[str, str | int | float | bool]])
         return replace(plan, refusals=tuple(map(_loaded_refusal, refusals)))
 

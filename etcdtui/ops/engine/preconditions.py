@@ -25,6 +25,7 @@ from etcdtui.ops.engine.answers import (
     refusals_in,
     warns,
 )
+from etcdtui.ops.engine.assurances import Assurance
 from etcdtui.ops.engine.cancelling import down_after
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.resume import InterruptedPlan
@@ -33,8 +34,11 @@ from etcdtui.providers.base import Provider
 REUSE_PERIOD = 10.0
 """Seconds for which the answers of a slow precondition count as fresh."""
 
-Answers = Iterator[Answer | Note]
-"""Refusals, and notes for the review. No answer is a pass. An `Unknown` needs `required` or `optional`."""
+Answers = Iterator[Answer | Note | Assurance]
+"""Refusals, and notes and proofs for the review. An `Unknown` needs `required` or `optional`.
+
+No answer is a pass, but promises nothing.
+"""
 
 
 def required(fact: Unknown, lift: Lift = Lift.WAIVER) -> Refusal:
@@ -174,6 +178,7 @@ def _listed_in(steps: Iterable[Step]) -> list[Check]:
 class Evaluation(NamedTuple):
     answers: tuple[Answer, ...] = ()
     notes: tuple[Note, ...] = ()
+    assurances: tuple[Assurance, ...] = ()
 
     @property
     def refusals(self) -> tuple[Refusal, ...]:
@@ -205,9 +210,12 @@ def _due_steps(repeat: Repeat, plan: Plan, index: int) -> tuple[Step, ...]:
 def _ask(precondition: Precondition, occasions: Iterable[Facts]) -> Evaluation:
     answers = []
     notes = []
+    assurances = []
     for facts in occasions:
         for answer in map(_refuse_harm, precondition.check(facts)):
-            if isinstance(answer, Note):
+            if isinstance(answer, Assurance):
+                assurances.append(answer)
+            elif isinstance(answer, Note):
                 if facts.moment is Moment.REVIEW:
                     notes.append(answer)
             elif isinstance(answer, Refusal) and answer.takes_place_of_review and not precondition.is_live:
@@ -217,10 +225,10 @@ def _ask(precondition: Precondition, occasions: Iterable[Facts]) -> Evaluation:
                 named = replace(answer, reason=sanitize(answer.reason), check=check)
                 if named not in answers:
                     answers.append(named)
-    return Evaluation(tuple(answers), tuple(notes))
+    return Evaluation(tuple(answers), tuple(notes), tuple(assurances))
 
 
-def _refuse_harm(answer: Answer | Note) -> Answer | Note:
+def _refuse_harm(answer: Answer | Note | Assurance) -> Answer | Note | Assurance:
     if isinstance(answer, Note) and answer.risk is not None:
         return refusal_of(answer.risk, answer.sentence())
     return answer
@@ -250,20 +258,24 @@ def _ask_live(table: Table, facts: Facts) -> list[Answer]:
 
 
 def review(table: Table, facts: Facts) -> Plan:
-    """Ask the preconditions that read the nodes, and return the plan with their refusals and notes.
+    """Ask the preconditions that read the nodes, and return the plan with their answers.
 
     Raises GuardRefused, UsageError or ProviderError.
     """
     refusals: list[Refusal] = []
     notes = list(facts.plan.notes)
+    assurances = list(facts.plan.assurances)
     for precondition in table:
         if not precondition.is_live and (due := _when_due(precondition, facts)):
             evaluation = _ask(precondition, due)
             refusals += evaluation.refusals
             notes += evaluation.notes
+            assurances += evaluation.assurances
             if precondition.leads:
                 notes[:0] = (note for note in evaluation.notes if note.kind is NoteKind.WARNING)
-    return replace(facts.plan, refusals=tuple(refusals), notes=tuple(dict.fromkeys(notes)))
+    return replace(
+        facts.plan, refusals=tuple(refusals), notes=tuple(dict.fromkeys(notes)), assurances=tuple(assurances)
+    )
 
 
 def current_answers(table: Table, facts: Facts, *further: Answer) -> tuple[Answer, ...]:

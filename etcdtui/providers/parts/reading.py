@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from etcdtui.model.settings.member import MemberSettings
     from etcdtui.model.settings.setting import Changes
     from etcdtui.model.state.client_access import ApiClient
+    from etcdtui.model.state.comeback import Comeback
     from etcdtui.model.state.dependents import Dependent
     from etcdtui.model.state.events import Event
     from etcdtui.providers.certs.layout import TlsLayout
@@ -218,6 +219,8 @@ class Inspector(NamedTuple):
     """Whether `inspect_data` creates a pod to read a stopped node, which is too much for a mere check."""
     inspect_in_place: Callable[[str], StoredData] | None = None
     """Like `inspect_data`, but fails instead of creating that pod."""
+    comebacks: Callable[[Sequence[str], ClusterState], Mapping[str, Comeback]] | None = None
+    """Whether each of these nodes would come back after a stop. A failed read is part of the answer."""
     dependents: Callable[[str], tuple[Dependent, ...]] | None = None
     """Finds the known clients of the node's member, and checks their readiness now."""
     api_client: Callable[[str], ApiClient | None] | None = None
