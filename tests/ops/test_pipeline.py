@@ -16,6 +16,7 @@ from etcdtui.ops.arguments.rolling import SwitchVersion
 from etcdtui.ops.arguments.settings import Reconfigure, Restart
 from etcdtui.ops.engine import resume
 from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.impact import promises_no_loss
 from etcdtui.ops.engine.plan import Mode, Plan, Step
 from etcdtui.ops.engine.safety.expectations import expect_members, with_expectations
 from etcdtui.ops.pipeline import Situation, make_safe
@@ -115,8 +116,8 @@ def test_resumed_membership_change_does_not_wait_for_a_lost_quorum(down, is_refu
 def test_cleanup_of_a_removal_is_no_plain_success_while_the_cluster_is_down():
     cleanup = plan_of(Step.of(DecommissionNode("n3"), "retire n3", ""), mode=Mode.RESUMED)
     plan = safe(cleanup, simple(3, down=(1, 2, 3)))
-    assert [note.topic for note in plan.notes] == [Topic.INCOMPLETE, Topic.LOSS]
-    assert [note.text for note in safe(plan).notes] == ["none expected: n3 has no writes of its own"]
+    assert [note.topic for note in plan.notes] == [Topic.INCOMPLETE]
+    assert not safe(plan).notes and promises_no_loss(safe(plan), (), UP)
 
 
 def running(version, state=UP, **fields):

@@ -5,6 +5,8 @@ from enum import Enum, auto
 
 from etcdtui.model.unknown import Unknown
 
+LEADER_HAS_ALL = "the leader has all writes"
+
 
 class Stake(Enum):
     """A way in which a step can lose acknowledged writes."""

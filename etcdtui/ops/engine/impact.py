@@ -1,7 +1,7 @@
 """Answers the three questions that lead every review: what is lost, do writes stop, and can it be undone.
 
-A planner can answer one with a note of its `Topic`. Otherwise the answer follows from the steps. A warning
-marks an answer that needs attention.
+A planner can answer one with a note of its `Topic`. Otherwise the answer follows from the steps, and from
+the assurances that the checks have given for them. A warning marks an answer that needs attention.
 """
 
 from collections.abc import Sequence
@@ -27,7 +27,7 @@ from etcdtui.ops.arguments.nodes import (
 )
 from etcdtui.ops.arguments.rolling import MoveLeader
 from etcdtui.ops.engine.answers import Answer
-from etcdtui.ops.engine.assurances import Stake
+from etcdtui.ops.engine.assurances import LEADER_HAS_ALL, Stake
 from etcdtui.ops.engine.cancelling import left_down
 from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.outage import restarts_only_voter
@@ -50,53 +50,72 @@ _QUESTIONS = {
 
 def impact(plan: Plan, verdicts: Sequence[Answer], state: ClusterState | None) -> dict[Topic, list[Note]]:
     """Return notes for each topic of `LABELS`, unless the plan only reads. Their texts are untrusted."""
-    stated = {
-        topic: [note for note in plan.notes if note.topic is topic and not note.risk] for topic in LABELS
-    }
+    stated = {topic: _stated(plan, topic) for topic in LABELS}
     if only_reads(plan.steps):
         return {topic: notes for topic, notes in stated.items() if notes}
-    if any(map(_protects_data, verdicts)):
-        stated[Topic.LOSS].insert(0, warning("possible, as explained above"))
     return {
-        Topic.LOSS: stated[Topic.LOSS] or _loss(plan, state),
+        Topic.LOSS: _doubts(plan, verdicts, state) or [_reassurance(plan, state)],
         Topic.OUTAGE: stated[Topic.OUTAGE] or [_writes(plan, state)],
         Topic.UNDO: stated[Topic.UNDO] or [_undo(plan)],
     }
 
 
-def _protects_data(verdict: Answer) -> bool:
-    if verdict.check.is_a(WritesKept):
-        # The comparison has stated the loss in a note.
-        return False
-    return not verdict.ok and (verdict.loses_data or verdict.check.is_a(KeepsData, DataIsOlder))
+def promises_no_loss(plan: Plan, verdicts: Sequence[Answer], state: ClusterState | None) -> bool:
+    """Return whether the review says that no loss of data is expected."""
+    return not only_reads(plan.steps) and not _doubts(plan, verdicts, state)
 
 
-def _loss(plan: Plan, state: ClusterState | None) -> list[Note]:
+def _stated(plan: Plan, topic: Topic) -> list[Note]:
+    return [note for note in plan.notes if note.topic is topic and not note.risk]
+
+
+def _doubts(plan: Plan, verdicts: Sequence[Answer], state: ClusterState | None) -> list[Note]:
+    """Return the losses that are known or possible, or else the stakes that lack an assurance."""
+    stated = _stated(plan, Topic.LOSS)
+    # A comparison of copies states its loss in a note.
+    refused = [v for v in verdicts if _protects_data(v) and not (stated and v.check.is_a(WritesKept))]
+    if refused:
+        return [warning("possible, as explained above"), *stated]
+    if stated:
+        return stated
     if plan.has(Trait.REPLACES_DATA) or (plan.undoes and plan.removes_cluster):
         return [warning("possible: the current data is taken out of service")]
     if deleting := [step for step in plan.steps if step.has(Trait.DELETES_DATA)]:
         return [warning(f"data is deleted in {_name_steps(deleting)}")]
     if unknown := [step for step in plan.steps if step.verb not in VERBS]:
-        return [warning(f"not checked: {_name_steps(unknown)} is from another etcdtui version")]
+        return [warning(f"not checked: {_name_steps(unknown)}")]
     if state is None:
         return [warning("not checked: the cluster has not been read")]
+    return [
+        warning(f"not checked for {name_list(nodes)}: {basis.reason}")
+        for basis, nodes in _bases(plan, state).items()
+        if isinstance(basis, Unknown)
+    ]
 
+
+def _protects_data(verdict: Answer) -> bool:
+    return not verdict.ok and (verdict.loses_data or verdict.check.is_a(KeepsData, DataIsOlder, WritesKept))
+
+
+def _reassurance(plan: Plan, state: ClusterState | None) -> Note:
+    bases = [basis for basis in _bases(plan, state) if isinstance(basis, str)] if state else []
+    return effect(f"none expected: {'; '.join(bases) or 'nothing is stopped or deleted'}")
+
+
+def _bases(plan: Plan, state: ClusterState) -> dict[str | Unknown, list[str]]:
+    """Return the answers for all stakes of a plan, each with its nodes."""
     nodes: dict[str | Unknown, list[str]] = {}
     for stake in Stake:
         for node in nodes_at_stake(plan.steps, stake, state):
             nodes.setdefault(_basis(plan, stake, node, state), []).append(node)
-    gaps = [(why, names) for why, names in nodes.items() if isinstance(why, Unknown)]
-    if gaps:
-        return [warning(f"not checked for {name_list(names)}: {why.reason}") for why, names in gaps]
-    bases = "; ".join(basis for basis in nodes if isinstance(basis, str))
-    return [effect(f"none expected: {bases or 'nothing is stopped or deleted'}")]
+    return nodes
 
 
 def _basis(plan: Plan, stake: Stake, node: str, state: ClusterState) -> str | Unknown:
     """Return what the checks have established about one stake."""
     bases = [given.basis for given in plan.assurances if (given.stake, given.node) == (stake, node)]
     if stake is Stake.START and state.leader_id is not None and state.data_loss is None:
-        bases.insert(0, "the leader has all writes")
+        bases.insert(0, LEADER_HAS_ALL)
     gap = next((basis for basis in bases if isinstance(basis, Unknown)), None)
     return gap or next(iter(bases), Unknown(_QUESTIONS[stake]))
 

@@ -5,13 +5,15 @@ from dataclasses import replace
 import pytest
 
 from etcdtui.model.notes import Topic, effect, task, warning
+from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.keys import DeleteKey
 from etcdtui.ops.arguments.maintenance import Defragment
 from etcdtui.ops.arguments.members import AddMember, DiscardData, PromoteMember, RemoveMember
 from etcdtui.ops.arguments.nodes import RestartNode, StartAll, StartNode, StopAll, StopNode
 from etcdtui.ops.arguments.recovery import UnarchiveData
 from etcdtui.ops.engine.answers import Lift, Refusal
-from etcdtui.ops.engine.impact import impact
+from etcdtui.ops.engine.assurances import Assurance, Stake
+from etcdtui.ops.engine.impact import impact, promises_no_loss
 from etcdtui.ops.engine.plan import Check, Plan, Step
 from etcdtui.ops.engine.review import summary
 from tests.ops.worlds import member, simple
@@ -57,9 +59,9 @@ def test_effect_on_writes_follows_from_the_steps(state, steps, answer):
 @pytest.mark.parametrize(
     ("steps", "loss", "undo"),
     [
-        (restarts(2), "none", "not needed"),
-        ([step(StopNode, 2)], "none", "start n2 again"),
-        ([step(RemoveMember, 2)], "none", 'none for "member.remove"'),
+        (restarts(2), "not checked for n2", "not needed"),
+        ([step(StopNode, 2)], "not checked for n2", "start n2 again"),
+        ([step(RemoveMember, 2)], "not checked for n2", 'none for "member.remove"'),
         ([replace(step(PromoteMember, 4), undo=step(RemoveMember, 4))], "none", "these steps can"),
         ([step(DiscardData, 2)], 'data is deleted in "node.discard"', "not possible"),
         ([step(UnarchiveData, 2)], "possible", "none for"),
@@ -71,9 +73,69 @@ def test_loss_and_undo_follow_from_the_steps(steps, loss, undo):
     assert answers[Topic.UNDO][0].text.startswith(undo)
 
 
+def stays(number):
+    return Assurance(Stake.STOP, f"n{number}", "it stays")
+
+
+def latest(number):
+    return Assurance(Stake.START, f"n{number}", "it is the latest")
+
+
+UNREAD = Unknown("it cannot be read")
+NO_LEADER = simple(down=(1, 2, 3))
+
+
+@pytest.mark.parametrize(
+    ("state", "steps", "assurances", "answer"),
+    [
+        (simple(), restarts(2, 3), [stays(2), stays(3)], "none expected: it stays"),
+        (simple(), restarts(2, 3), [stays(2), latest(3)], "not checked for n3: whether the data outlasts"),
+        (simple(), [step(StopAll)], [stays(1)], "not checked for n2, n3"),
+        (
+            simple(),
+            restarts(2),
+            [stays(2), Assurance(Stake.STOP, "n2", UNREAD)],
+            "not checked for n2: it cannot",
+        ),
+        (simple(down=(3,)), [step(StartNode, 3)], [], "none expected: the leader has all writes"),
+        (
+            simple(down=(3,)),
+            [step(StartNode, 3)],
+            [Assurance(Stake.START, "n3", UNREAD)],
+            "not checked for n3",
+        ),
+        (NO_LEADER, [step(StartAll)], [latest(1), latest(2)], "not checked for n3: whether this is the data"),
+        (NO_LEADER, [step(StartAll)], [latest(1), latest(2), latest(3)], "none expected: it is the latest"),
+        (NO_LEADER, restarts(2), [stays(2)], "not checked for n2: whether this is the data"),
+        (simple(), [step(RemoveMember, 3), step(StopNode, 3)], [stays(3)], "not checked for n3"),
+        (
+            simple(),
+            [step(RemoveMember, 3), step(StopNode, 3), step(AddMember, 3, learner=True), step(StartNode, 3)],
+            [Assurance(Stake.REMOVAL, "n3", "it has none of its own")],
+            "none expected: it has none of its own",
+        ),
+        (simple(), [step(Defragment, 2)], [], "none expected: nothing is stopped or deleted"),
+    ],
+)
+def test_no_loss_is_promised_only_with_an_assurance_for_each_stake(state, steps, assurances, answer):
+    reviewed = replace(plan(*steps), assurances=tuple(assurances))
+
+    (note,) = impact(reviewed, (), state)[Topic.LOSS]
+    assert note.text.startswith(answer)
+    assert promises_no_loss(reviewed, (), state) == answer.startswith("none expected")
+
+
+def test_stored_plan_has_no_assurances():
+    reviewed = replace(plan(*restarts(2)), assurances=(stays(2),))
+    assert promises_no_loss(reviewed, (), simple())
+    assert not promises_no_loss(Plan.from_json(reviewed.to_json()), (), simple())
+
+
 def test_plan_that_is_refused_for_data_never_promises_no_loss():
     refusal = Refusal("n2 has the only copy", Lift.DATA_LOSS, check=Check("only-copy"))
-    first, second, *_ = summary(plan(*restarts(2)), [refusal], state=simple())
+    first, second, *_ = summary(
+        replace(plan(*restarts(2)), assurances=(stays(2),)), [refusal], state=simple()
+    )
     assert (first.kind, second.kind, second.label) == ("refused", "warning", "Data loss: ")
 
 

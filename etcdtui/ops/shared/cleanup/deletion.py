@@ -20,6 +20,7 @@ from etcdtui.ops.shared.copies.recall import recall_or_compare
 from etcdtui.ops.shared.copies.retirement import (
     Discarded,
     advised,
+    assure,
     judge_discarded,
     pods_losing_volumes,
     was_member,
@@ -65,7 +66,9 @@ def check_deletions(facts: Facts) -> Answers:
                     losses[leftover] = _loss_with(leftover, facts, pods)
 
     yield from _judge_archives(losses, is_remote=facts.provider.observer.is_remote)
-    yield from judge_discarded(advised(facts, pod, volumes[pod], must_be_known=True) for pod in volumes)
+    deleted = [advised(facts, pod, volumes[pod], must_be_known=True) for pod in volumes]
+    yield from judge_discarded(deleted)
+    yield from map(assure, deleted)
     yield from judge_discarded(unsearched)
 
     are_volumes_proven = all(isinstance(comparison.copy, Proof) for comparison in volumes.values())
@@ -74,7 +77,7 @@ def check_deletions(facts: Facts) -> Answers:
         text = "only values that were changed or deleted since: no archive has writes of its own"
         yield effect(text, topic=Topic.LOSS)
     elif is_proven and selected and volumes:
-        yield effect("none expected: no volume has writes of its own", topic=Topic.LOSS)
+        yield effect("only old data: no volume has writes of its own", topic=Topic.LOSS)
 
 
 # -- volumes ---------------------------------------------------------------------------------

@@ -1,6 +1,6 @@
 """The precondition of every step that takes data out of service: no write is discarded unannounced."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus
@@ -18,7 +18,7 @@ from etcdtui.model.leftovers import ARCHIVE, Leftover
 from etcdtui.model.notes import Note, Topic, effect, warning
 from etcdtui.model.state.quorum import TRANSFER_LAG, quorum_of
 from etcdtui.model.state.unfinished import OperationRecord
-from etcdtui.model.text import name_list, plural
+from etcdtui.model.text import plural
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.backups import SaveStoppedNode
 from etcdtui.ops.arguments.base import Trait
@@ -43,11 +43,13 @@ from etcdtui.ops.arguments.recovery import (
     UnarchiveData,
 )
 from etcdtui.ops.engine.answers import Answer, Lift, Refusal
+from etcdtui.ops.engine.assurances import LEADER_HAS_ALL, Assurance, Stake
 from etcdtui.ops.engine.node_data import stored_data
 from etcdtui.ops.engine.plan import Mode, Step, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
 from etcdtui.ops.engine.records.last_seen import LastSeen, last_seen
 from etcdtui.ops.engine.resume import InterruptedPlan, can_undo, serves_again
+from etcdtui.ops.engine.stakes import nodes_at_stake
 from etcdtui.ops.shared.copies.comparison import writes_since_restore
 from etcdtui.ops.shared.copies.given_up import compare_former_member, is_given_up
 from etcdtui.ops.shared.copies.logs import began_empty, has_same_log
@@ -87,8 +89,10 @@ def check_writes_kept(facts: Facts) -> Answers:
         yield from _since_snapshot(facts)
 
     copies = list(_discarded(facts))
-    yield from _state_proof(facts, copies)
     yield from judge_discarded(copies)
+    if facts.moment is Moment.REVIEW:
+        yield from map(assure, copies)
+        yield from _assure_members(facts, {*(copy.node for copy in copies), *pods_losing_volumes(facts)})
 
 
 def judge_discarded(copies: Iterable[Discarded]) -> Answers:
@@ -122,17 +126,49 @@ def judge_discarded(copies: Iterable[Discarded]) -> Answers:
     yield from refusals.values()
 
 
-def _state_proof(facts: Facts, copies: Sequence[Discarded]) -> Iterator[Note]:
-    """Answer the review's question about a loss, unless the planner or a deletion has another answer."""
-    answers = [discarded.writes for discarded in copies if discarded.writes is not None]
-    if not answers or not all(isinstance(answer, Proof) for answer in answers):
-        return
-    if facts.plan.has(Trait.DELETES_DATA) or any(note.topic is Topic.LOSS for note in facts.plan.notes):
+def assure(discarded: Discarded) -> Assurance:
+    """Return the result of a comparison, for the review's line about data loss."""
+    basis: str | Unknown
+    if discarded.writes is None:
+        basis = "only writes that you have given up before are left out"
+    elif isinstance(discarded.writes, Proof):
+        basis = "the old data has no writes of its own"
+    else:
+        basis = Unknown("the old data may have writes of its own")
+    return Assurance(Stake.REMOVAL, discarded.node, basis)
+
+
+def _assure_members(facts: Facts, compared: Collection[str]) -> Iterator[Assurance]:
+    """Raft vouches for the members that needed no comparison, if they have the leader's raft log."""
+    if facts.state.leader_id is None or not facts.may_read_data:
         return
 
-    names = list(dict.fromkeys(discarded.node for discarded in copies))
-    claim = "has no writes of its own" if len(names) == 1 else "have no writes of their own"
-    yield effect(f"none expected: {name_list(names)} {claim}", topic=Topic.LOSS)
+    for node in nodes_at_stake(facts.steps, Stake.REMOVAL, facts.state):
+        if node not in compared and (basis := _follows_leader(facts, node)) is not None:
+            yield Assurance(Stake.REMOVAL, node, basis)
+
+
+def _follows_leader(facts: Facts, node: str) -> str | Unknown | None:
+    row = facts.state.row_of_node(node) or facts.state.find(node)
+    if row is not None and row.member is not None and not row.member.client_urls:
+        return "the member has never started"
+    # `_of_members` has asked about the last start of a pod.
+    is_judged = was_removed_by_plan(facts, node) or facts.plan.undoes or has_pods(facts.provider)
+    if is_judged or (row is not None and row.reading.answered):
+        return LEADER_HAS_ALL
+    if row is None or row.node is None or facts.provider.data is None:
+        return None
+
+    reader = facts.reader(CopyReader)
+    if not (row.node.run_state.has_ended or row.node.may_restart):
+        return Unknown("it does not respond, and is not known to be stopped")
+    copy = reader.directory(node).copy
+    if isinstance(copy, Damaged) or (isinstance(copy, DataCopy) and copy.is_blank):
+        return LEADER_HAS_ALL
+    if isinstance(copy, Unknown):
+        return copy.about("whether its data has writes of its own")
+    leader = _leader_data(reader)
+    return LEADER_HAS_ALL if leader is not None and has_same_log(copy.data, leader) else None
 
 
 def _discarded(facts: Facts) -> Iterator[Discarded]:

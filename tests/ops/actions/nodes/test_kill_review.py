@@ -9,6 +9,7 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Topic
 from etcdtui.ops.actions.nodes.start_stop import plan_kill_node
 from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.assurances import Assurance, Stake
 from etcdtui.ops.engine.impact import impact
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.providers.base import Provider
@@ -30,7 +31,8 @@ def planned(size: int, version: str, manager: str = "") -> tuple[Plan, ClusterSt
 
 def answer(topic: Topic, size: int = 3, version: str = "3.6.17", manager: str = "") -> str:
     plan, state = planned(size, version, manager)
-    (note,) = impact(plan, (), state)[topic]
+    stays = Assurance(Stake.STOP, f"n{size}", "the data stays on disk")
+    (note,) = impact(replace(plan, assurances=(stays,)), (), state)[topic]
     return note.text
 
 

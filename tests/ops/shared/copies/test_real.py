@@ -9,9 +9,10 @@ import pytest
 
 from etcdtui.errors import EtcdError
 from etcdtui.model.findings.rules import ranked
+from etcdtui.ops.engine.impact import promises_no_loss
 from etcdtui.ops.engine.plan import Mode
 from tests.ops.actions.recovery.stores import NAME, saved, value
-from tests.ops.shared.copies.by_hand import command_of, loses, losses, put, restore_by_hand, run_by_hand
+from tests.ops.shared.copies.by_hand import command_of, loses, put, restore_by_hand, run_by_hand
 from tests.providers.local.support import node
 from tests.support.consoles import cluster, console, cut_off, do, done, prepare, ready
 from tests.support.tools import CURRENT, OLD
@@ -116,9 +117,7 @@ def test_only_a_former_member_with_newer_writes_is_protected(tmp_path, version):
             put(provider, "n1", "large", 40, b"x" * 50_000)
             done(do(session, "compact", override=NAME, revision=100))
             loses(do(session, "replace-member", "n3", NAME), "n3 has 5 writes")
-            assert losses(prepare(session, "replace-member", "n2")) == [
-                "none expected: n2 has no writes of its own"
-            ]
+            assert promises_no_loss(prepare(session, "replace-member", "n2"), (), session.state())
 
 
 @pytest.mark.slow
@@ -145,7 +144,7 @@ def test_uncommitted_entries_of_a_deposed_leader_are_no_loss(tmp_path):
         ready(session, 2)
         plan = prepare(session, "replace-member", leader.name)
         assert not plan.refusals
-        assert losses(plan) == [f"none expected: {leader.name} has no writes of its own"]
+        assert promises_no_loss(plan, (), session.state())
 
 
 @pytest.mark.slow

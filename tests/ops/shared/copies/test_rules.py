@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from etcdtui.model.copies import Comparison, OwnWrites, Proof
-from etcdtui.model.notes import Topic, effect
+from etcdtui.model.notes import Note
 from etcdtui.model.state.quorum import TRANSFER_LAG
 from etcdtui.model.state.unfinished import OperationRecord
 from etcdtui.model.unknown import Unknown
@@ -198,19 +198,16 @@ def test_unreadable_member_is_judged_by_its_last_status(state, index, revision, 
 UNREAD = Unknown("I/O error")
 
 
-PLANNED_LOSS = effect("the planner states a loss", topic=Topic.LOSS)
-
-
 def judged(steps, reader):
     """Return whether the steps need consent to lose data, and the text of their warnings."""
-    plan = replace(left("-" * len(steps), *steps).entry.plan, notes=(PLANNED_LOSS,))
+    plan = left("-" * len(steps), *steps).entry.plan
     answers = list(
         check_writes_kept(
             Facts(plan, plan.steps, Request(reader.state, reader.provider), readers={CopyReader: reader})
         )
     )
     needs_consent = any(answer.loses_data for answer in answers if isinstance(answer, Answer))
-    return needs_consent, "; ".join(note.text for note in answers if not isinstance(note, Answer))
+    return needs_consent, "; ".join(note.text for note in answers if isinstance(note, Note))
 
 
 def emptied(index, revision):
