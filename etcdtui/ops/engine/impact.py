@@ -12,6 +12,7 @@ from etcdtui.model.state.quorum import is_healthy_voter, quorum_of, quorum_statu
 from etcdtui.model.text import name_list, plural
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.base import VERBS, Trait
+from etcdtui.ops.arguments.cluster import Settled
 from etcdtui.ops.arguments.expectations import WritesKept
 from etcdtui.ops.arguments.maintenance import Defragment, DisarmAlarm, VerifyWrites
 from etcdtui.ops.arguments.members import AddMember, PromoteMember, RemoveMember
@@ -84,8 +85,8 @@ def _doubts(plan: Plan, verdicts: Sequence[Answer], state: ClusterState | None) 
         return [warning(f"data is deleted in {_name_steps(deleting)}")]
     if unknown := [step for step in plan.steps if step.verb not in VERBS]:
         return [warning(f"not checked: {_name_steps(unknown)}")]
-    if state is None:
-        return [warning("not checked: the cluster has not been read")]
+    if state is None or any(not v.ok and v.check.is_a(Settled) for v in verdicts):
+        return [warning("not checked: the cluster has not been read completely")]
     return [
         warning(f"not checked for {name_list(nodes)}: {basis.reason}")
         for basis, nodes in _bases(plan, state).items()

@@ -36,7 +36,8 @@ def test_console_on_the_host_of_a_killed_member_starts_it_with_an_edited_command
     by_hand.kill("n2")
 
     home = lab.home(tmp_path / "home")
-    with contextlib.closing(Console(tmp_path, "first", ["launch", "--ssh", "n2"], home, (80, 24))) as console:
+    launch = ["launch", "--ssh", "n2", "--timeout", "15"]
+    with contextlib.closing(Console(tmp_path, "first", launch, home, (80, 24))) as console:
         console.wait_for("n2 is down · s: start · 2 of 3 voters healthy", 60)
         console.press("s")
         console.wait_for("proposed command of n2, from the command of n", 60)

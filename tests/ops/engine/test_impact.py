@@ -6,6 +6,7 @@ import pytest
 
 from etcdtui.model.notes import Topic, effect, task, warning
 from etcdtui.model.unknown import Unknown
+from etcdtui.ops.arguments.cluster import Settled
 from etcdtui.ops.arguments.keys import DeleteKey
 from etcdtui.ops.arguments.maintenance import Defragment
 from etcdtui.ops.arguments.members import AddMember, DiscardData, PromoteMember, RemoveMember
@@ -123,6 +124,11 @@ def test_no_loss_is_promised_only_with_an_assurance_for_each_stake(state, steps,
     (note,) = impact(reviewed, (), state)[Topic.LOSS]
     assert note.text.startswith(answer)
     assert promises_no_loss(reviewed, (), state) == answer.startswith("none expected")
+
+
+def test_nothing_is_promised_after_a_poll_has_timed_out():
+    reviewed = replace(plan(*restarts(2)), assurances=(stays(2),))
+    assert not promises_no_loss(reviewed, [Refusal("timed out", check=Check(Settled.check))], simple())
 
 
 def test_stored_plan_has_no_assurances():
