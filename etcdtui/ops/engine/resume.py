@@ -364,7 +364,8 @@ def _lasting_notes(plan: Plan) -> Iterator[Note]:
         if note.lines or not is_statement or note.topic not in (Topic.NONE, Topic.LOSS):
             yield note
         elif note.kind is NoteKind.WARNING:
-            yield replace(note, text=f"from an earlier review: {note.text}", topic=Topic.EARLIER, risk=None)
+            topic = Topic.EARLIER_LOSS if note.topic is Topic.LOSS else Topic.EARLIER
+            yield replace(note, text=f"from an earlier review: {note.text}", topic=topic, risk=None)
 
 
 def can_finish(interrupted: InterruptedPlan, state: ClusterState) -> bool:

@@ -63,7 +63,7 @@ def record_consent(plan: Plan, reader: CopyReader) -> None:
 
 
 def _warns_of_loss(note: Note) -> bool:
-    return note.kind is NoteKind.WARNING and note.topic in (Topic.LOSS, Topic.EARLIER)
+    return note.kind is NoteKind.WARNING and note.topic in (Topic.LOSS, Topic.EARLIER_LOSS)
 
 
 def _was_refused(plan: Plan) -> bool:
