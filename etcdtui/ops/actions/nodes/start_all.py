@@ -1,11 +1,11 @@
 """Start all stopped nodes of a cluster."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from etcdtui.errors import AlreadyDone, CannotPlan, NodeError, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState, Node, RunState
-from etcdtui.model.notes import Note, Topic, effect, warning
+from etcdtui.model.notes import Note, Topic, warning
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.state.topology import unidentified_nodes
 from etcdtui.model.text import name_list, sanitize
@@ -14,9 +14,9 @@ from etcdtui.ops.actions.nodes.start_stop import may_be_looping, start_sentence
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.nodes import DataIsOlder, StartAll
 from etcdtui.ops.engine.action import Action, Reach, Request, Scope, make_plan
-from etcdtui.ops.engine.answers import Refusal
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.node_data import stored_data, unread_warning
-from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
+from etcdtui.ops.engine.plan import Check, Plan, wait_step
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.checks.archived_data import require_finished, unfinished_rebuild
 from etcdtui.ops.shared.nodes.data_checks import (
@@ -29,7 +29,7 @@ from etcdtui.ops.shared.nodes.data_checks import (
     unmounted,
 )
 from etcdtui.ops.shared.nodes.own_etcd import require_own_etcd
-from etcdtui.ops.shared.nodes.remaining_steps import check_election, voter_data
+from etcdtui.ops.shared.nodes.remaining_steps import voter_data
 from etcdtui.ops.shared.nodes.steps import (
     start_all_step,
     start_step,
@@ -49,9 +49,7 @@ def plan_start_all(request: Request) -> Plan:
     state = request.state
     if not state.nodes:
         raise UsageError(f"{sanitize(state.name)}: no nodes are known", sanitize(state.provider_error))
-    # The nodes of removed members stay stopped.
-    unmatched = {row.node.name for row in state.rows if row.node and not row.member and state.members_known}
-    removed = unmatched - {node.name for node in unidentified_nodes(state)}
+    removed = _without_member(state)
     wanted = [node for node in state.nodes if node.name not in removed]
     down = [
         n
@@ -106,7 +104,7 @@ def plan_start_all(request: Request) -> Plan:
     else:
         order = "all nodes are started without waiting in between: no member is healthy before a quorum runs"
     if (gap := find_gap(data, quorum)) is not None and not gap.can_lead:
-        steps[0] = _with_data_loss_guard(steps[0], gap)
+        steps[0] = replace(steps[0], guards=(*steps[0].guards, Check.of(_risk_of(gap))))
     started = tuple(node.name for node in down)
     timeout = request.provider.timeouts.start
     if running + len(down) < quorum:
@@ -137,6 +135,12 @@ def plan_start_all(request: Request) -> Plan:
         size=largest(data.values()),
         closing=f"Started {names}",
     )
+
+
+def _without_member(state: ClusterState) -> set[str]:
+    """Return the nodes of removed members, which must stay stopped."""
+    unmatched = {row.node.name for row in state.rows if row.node and not row.member and state.members_known}
+    return unmatched - {node.name for node in unidentified_nodes(state)}
 
 
 def _nothing_can_start(request: Request, lost: list[StartCheck], running: int) -> CannotPlan:
@@ -178,29 +182,8 @@ def _start_together(request: Request, down: list[Node]) -> Plan:
         scale = "scale down to the running nodes, then scale up again"
         raise CannotPlan(why, scale if quorum_status(state).has_quorum else RECOVER_HINT)
     step = replace(start_all_step(provider), verify=Check.of(ClusterHealthy(tuple(n.name for n in down))))
-    consequences: list[Note | str] = [start_sentence(state, down)]
-    for answer in _check_against_serving(request, down):
-        if isinstance(answer, Refusal):
-            raise answer.as_error(CannotPlan)
-        consequences.append(answer)
-
-    held = _voter_data(request, {})
-    if (gap := find_gap(held, quorum_to_elect(state))) is not None:
-        step = _with_data_loss_guard(step, gap)
-    for veto in _check_empty_quorum(state, held):
-        raise veto.as_error(CannotPlan)
-
-    if unread := [sanitize(node.name) for node in down if state.leader_id is None and node.name not in held]:
-        consequences.append(
-            effect(
-                f"the data of {', '.join(unread)} cannot be compared in advance: if disks were rolled back, "
-                "acknowledged writes may be lost",
-                topic=Topic.LOSS,
-            )
-        )
-    return make_plan(
-        request, START_ALL.id, step.title, (step,), consequences, (), closing="Started all nodes"
-    )
+    notes = (start_sentence(state, down),)
+    return make_plan(request, START_ALL.id, step.title, (step,), notes, (), closing="Started all nodes")
 
 
 def _voter_data(request: Request, known: Mapping[str, StoredData]) -> dict[str, StoredData]:
@@ -217,23 +200,32 @@ def _voter_data(request: Request, known: Mapping[str, StoredData]) -> dict[str, 
 
 
 def check_resumed_start(facts: Facts) -> Answers:
-    """Compare the nodes' data again. For a new plan, the planner does that with the data that it has read."""
-    if not facts.plan.mode.continues or not facts.plan.performs(START_ALL.id):
+    """Compare the data of the nodes that `start-all` starts."""
+    if not facts.plan.performs(START_ALL.id):
         return
 
     state = facts.state
-    # The start of a single node has its own checks of the data and the election.
-    starts_together = any(step.is_a(StartAll) for step in facts.steps)
-    if state.leader_id is not None:
-        if starts_together:
-            yield from _check_against_serving(facts.request, state.nodes)
-        return
+    if any(step.is_a(StartAll) for step in facts.steps):
+        yield from _check_election(facts) if state.leader_id is None else _check_against_serving(facts)
+    elif facts.plan.mode.continues and state.leader_id is None:
+        # The planner of single starts needs the data for their order, and asks this itself.
+        yield from _check_one_cluster(facts.request, facts.reader(voter_data))
 
+
+def _check_election(facts: Facts) -> Iterator[Refusal]:
+    """Refuse if nodes that start together could elect a leader that lacks acknowledged writes."""
+    state = facts.state
     held = facts.reader(voter_data)
     yield from _check_one_cluster(facts.request, held)
-    if starts_together:
-        yield from _check_empty_quorum(state, held)
-        yield from check_election(facts)
+
+    quorum = quorum_to_elect(state)
+    empty = [name for name, data in held.items() if data.empty]
+    if (gap := find_gap(held, quorum)) is not None:
+        risk = _risk_of(gap)
+        yield Refusal(risk.reason, Lift.DATA_LOSS, check=Check.of(risk))
+    elif state.data_loss is None and quorum <= len(empty) < len(held):
+        text = f"{name_list(empty)} have no data, and could form an empty cluster"
+        yield Refusal(text, hint=RECOVER_HINT, command=Command("recover-quorum"))
 
 
 def _check_one_cluster(request: Request, held: Mapping[str, StoredData]) -> Iterator[Refusal]:
@@ -246,30 +238,23 @@ def _check_one_cluster(request: Request, held: Mapping[str, StoredData]) -> Iter
         yield Refusal(rivals, hint=KEEP_ONE)
 
 
-def _check_against_serving(request: Request, nodes: Iterable[Node]) -> Iterator[Refusal | Note]:
-    """Refuse data that conflicts with the serving cluster. Without a leader, there is none."""
-    state = request.state
-    if state.leader_id is None:
-        return
+def _check_against_serving(facts: Facts) -> Iterator[Refusal | Note]:
+    """Refuse if a stopped node conflicts with the serving cluster. The one call starts each of them."""
+    state = facts.state
+    hint = "replace it, or start the other nodes one by one"
+    stopped = [node.name for node in state.nodes if node.run_state is RunState.STOPPED]
+    removed = _without_member(state)
+    for name in stopped:
+        # After a loss of data, `OnlyCopy` decides: the serving cluster is then the wrong one.
+        if name in removed and state.data_loss is None:
+            yield Refusal(f"{sanitize(name)} would start too, but it has no member in the cluster", hint=hint)
 
-    for node in nodes:
-        data = stored_data(request.provider, node.name) if node.run_state is RunState.STOPPED else None
+    for name in stopped:
+        data = stored_data(facts.provider, name)
         if isinstance(data, Unknown):
-            yield unread_warning(node.name, data)
-        elif data and state.data_loss is None:
-            conflict = conflict_with_serving(request.provider, node.name, data, state)
-            if conflict:
-                yield Refusal(conflict, hint="replace it, or start the other nodes one by one")
-
-
-def _check_empty_quorum(state: ClusterState, held: Mapping[str, StoredData]) -> Iterator[Refusal]:
-    """Refuse if the nodes without data could elect a leader, unless another check reports that loss."""
-    quorum = quorum_to_elect(state)
-    empty = [name for name, data in held.items() if data.empty]
-    is_reported = state.data_loss is not None or find_gap(held, quorum) is not None
-    if not is_reported and quorum <= len(empty) < len(held):
-        text = f"{name_list(empty)} have no data, and could form an empty cluster"
-        yield Refusal(text, hint=RECOVER_HINT, command=Command("recover-quorum"))
+            yield unread_warning(name, data)
+        elif state.data_loss is None and (why := conflict_with_serving(facts.provider, name, data, state)):
+            yield Refusal(why, hint=hint)
 
 
 def _progress(check: StartCheck) -> tuple[int, int]:
@@ -291,12 +276,9 @@ def _outdated_quorum(held: Mapping[str, StoredData], quorum: int) -> str:
     return f"of its raft log entries {', '.join(behind)}" if len(behind) >= quorum else ""
 
 
-def _with_data_loss_guard(step: Step, gap: Gap) -> Step:
-    """Add a guard to the step that refuses unless the operator accepts the loss of writes."""
+def _risk_of(gap: Gap) -> DataIsOlder:
     text = f"a leader that lacks acknowledged writes could be elected: {gap.sentence()}"
-    reason = f"{text}; recover the quorum from {sanitize(gap.keeper)}"
-    check = Check.of(DataIsOlder(gap.keeper, reason, loses_data=True))
-    return replace(step, guards=(*step.guards, check))
+    return DataIsOlder(gap.keeper, f"{text}; recover the quorum from {sanitize(gap.keeper)}", loses_data=True)
 
 
 START_ALL = Action(

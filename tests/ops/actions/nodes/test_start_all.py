@@ -8,11 +8,13 @@ import pytest
 from etcdtui.errors import GuardRefused, NodeError, NotOffered
 from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.model.notes import Topic
-from etcdtui.ops.engine.plan import Plan
+from etcdtui.ops.actions.nodes.start_all import check_resumed_start
+from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.plan import Mode, Plan
 from etcdtui.ops.shared.nodes.data_checks import StartCheck, check_votes
 from etcdtui.providers.offline.data_dir import StoredData, find_gap
 from tests.ops.actions.nodes.planning import disk, disks, order, planned
-from tests.ops.reviews import review
+from tests.ops.reviews import review, reviewed
 from tests.ops.shared.nodes.disks import Disks, unlisted
 from tests.ops.worlds import (
     OrchestratedProvider,
@@ -174,12 +176,31 @@ class Together(OrchestratedProvider):
         return shown("replicas 3")
 
 
-def test_pod_data_is_compared_before_starting_all_pods() -> None:
-    plan = planned(ALL_DOWN, Together(**disks(100, 90, 700)))  # type: ignore[arg-type]
-    (reason,) = refusals(plan, ALL_DOWN)
+def together(state: ClusterState, provider: Together, mode: Mode = Mode.FRESH) -> Plan:
+    """Return the reviewed plan that starts all pods."""
+    plan = replace(planned(state, provider), mode=mode)  # type: ignore[arg-type]
+    return reviewed(plan, Request(state, provider), check_resumed_start)
+
+
+new_and_resumed = pytest.mark.parametrize("mode", [Mode.FRESH, Mode.RESUMED])
+
+
+@new_and_resumed
+def test_pod_data_is_compared_before_starting_all_pods(mode: Mode) -> None:
+    (reason,) = refusals(together(ALL_DOWN, Together(**disks(100, 90, 700)), mode), ALL_DOWN)
     assert "n1 lacks 599, n2 lacks 609; recover the quorum from n3" in reason
-    plan = planned(ALL_DOWN, Together(**disks(100, 700, 700)))  # type: ignore[arg-type]
+    plan = together(ALL_DOWN, Together(**disks(100, 700, 700)), mode)
     assert not refusals(plan, ALL_DOWN) and len(plan.consequences) == 1
+
+
+@new_and_resumed
+def test_empty_pods_must_not_form_a_quorum(mode: Mode) -> None:
+    empty = StoredData("/data")
+    with pytest.raises(GuardRefused, match="n1, n2 have no data, and could form an empty cluster"):
+        together(ALL_DOWN, Together(n1=empty, n2=empty, n3=disk(3, 100)), mode)
+
+
+def test_pods_without_a_volume_do_not_start() -> None:
     for snapshot, hint in (
         (ALL_DOWN, "recover the quorum"),
         (simple(3, down=(2,)), "scale down to the running nodes"),
@@ -188,17 +209,23 @@ def test_pod_data_is_compared_before_starting_all_pods() -> None:
             planned(snapshot, Together("no volume"))  # type: ignore[arg-type]
 
 
-def test_pods_without_a_shell_cannot_be_compared() -> None:
-    plan = planned(ALL_DOWN, Together(n1=disk(1, 100), n2=None, n3=None))  # type: ignore[arg-type]
-    assert plan.consequences[-1].startswith("the data of n2, n3 cannot be compared in advance")
-
-
-def test_pod_must_fit_the_serving_cluster() -> None:
+@new_and_resumed
+def test_pod_must_fit_the_serving_cluster(mode: Mode) -> None:
     state = simple(3, down=(2,))
-    assert len(planned(state, Together(n2=disk(2, 100))).consequences) == 1
-    assert "not checked: the data of n2" in planned(state, Together(n2=None)).notes[-1].text
+    assert len(together(state, Together(n2=disk(2, 100)), mode).consequences) == 1
+    assert "not checked: the data of n2" in together(state, Together(n2=None), mode).notes[-1].text
     with pytest.raises(GuardRefused, match="which the cluster has removed"):
-        planned(state, Together(n2=disk(9, 100)))
+        together(state, Together(n2=disk(9, 100)), mode)
+
+
+@new_and_resumed
+@pytest.mark.parametrize("data", [disk(9, 100), None])
+def test_pod_of_a_removed_member_does_not_start_with_the_others(mode: Mode, data: StoredData | None) -> None:
+    nodes = (node(1), node(2), node(3, RunState.STOPPED), node(9, RunState.STOPPED))
+    readings = {url(1): answer(1), url(2): answer(2), url(3): silent()}
+    state = picture((member(1), member(2), member(3)), nodes, readings)
+    with pytest.raises(GuardRefused, match="n9 would start too"):
+        together(state, Together(n3=disk(3, 100), n9=data), mode)
 
 
 def test_reported_status_is_used_if_a_running_members_disk_is_unreadable() -> None:
