@@ -346,6 +346,8 @@ class Node:
     """Set if these records could not be read."""
     inherited_volume: float | None = None
     """The Unix time at which its PVC was created, if that was before its StatefulSet."""
+    volume_uid: str = field(default="", kw_only=True)
+    """The UIDs of its PVCs, which no later PVC can have. Empty unless all of them are known to exist."""
     respawns: int = 0
     """How often systemd has restarted the unit after a failure, since it was last started by a command."""
     restarted_by: str = ""

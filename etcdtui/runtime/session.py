@@ -580,6 +580,8 @@ class Session:
         """Add the events since the previous state to the timeline."""
         has_lost_member = len(state.answers) < len(old.answers)
         if has_lost_member and not self.tasks.closed.is_set():
+            # Only a member that responds shows which volume it uses.
+            self._remember(old)
             self._remember(state)
             self._data.remember(old)
 

@@ -37,6 +37,8 @@ class LastSeen:
     """The monotonic time at which older data was last accepted; 0 if never."""
     seen_at: float = field(default=0.0, compare=False)
     """`when` as Unix time; 0 in the records of earlier releases."""
+    volume_uid: str = ""
+    """The `Node.volume_uid` with which the member has last responded; empty if it is unknown."""
 
     @classmethod
     def from_json(cls, data: Mapping[str, Any]) -> LastSeen:
@@ -49,6 +51,7 @@ class LastSeen:
             when=str(data["when"]),
             accepted=float(data.get("accepted", 0)),
             seen_at=float(data.get("seen_at", 0)),
+            volume_uid=str(data.get("volume_uid", "")),
         )
 
     @property
@@ -66,7 +69,7 @@ class LastSeen:
         given_up = read_at <= self.accepted <= time.monotonic()
         if given_up or seen._progress < self._progress:
             return self
-        return replace(seen, accepted=self.accepted)
+        return replace(seen, accepted=self.accepted, volume_uid=seen.volume_uid or self.volume_uid)
 
 
 def last_seen(cluster_id: int, state: ClusterState | None = None) -> dict[int, LastSeen]:
@@ -148,7 +151,10 @@ def _seen(state: ClusterState, cluster_id: int) -> Iterator[tuple[int, LastSeen,
             read_at = row.reading.answered_at or state.taken_at
             figures = status.revision, status.raft_index, status.raft_term
             seen_at = state.wall_time - state.taken_at + read_at
-            yield status.member_id, LastSeen(row.name, *figures, _utc(seen_at), seen_at=seen_at), read_at
+            # The status of a silent member may be older than its volume.
+            volume_uid = row.node.volume_uid if row.node and row.reading.answered else ""
+            seen = LastSeen(row.name, *figures, _utc(seen_at), seen_at=seen_at, volume_uid=volume_uid)
+            yield status.member_id, seen, read_at
 
 
 def _utc(when: float) -> str:
