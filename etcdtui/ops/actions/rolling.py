@@ -99,7 +99,7 @@ def plan_rolling_restart(request: Request) -> Plan:
     rolling = rolling_steps.plan_order(request.state, _pause(request))
     notes = (
         *rolling_steps.order_notes(rolling),
-        routine("if a step fails, the plan stops and the other nodes are not changed"),
+        routine("if a step fails, the plan stops before the next node"),
     )
     names = name_list(node.name for _, node in rolling.pairs)
     return make_plan(

@@ -70,7 +70,7 @@ def _review_notes(pkis: Mapping[str, KubeadmPki], particular: list[Note]) -> lis
     copies = ", ".join(str(File(node, path)) for node, pki in pkis.items() for path in pki.admin_copies)
 
     notes = [
-        effect(f"the control plane is restarted, {outage}; etcd and the workloads keep running"),
+        effect(f"the control plane is restarted, {outage}; etcd is not"),
         effect("the old files are kept as *.before-ID; the CAs stay the same"),
     ]
     if copies:

@@ -147,7 +147,7 @@ def _add_without_node(request: Request, urls: tuple[str, ...], learner: bool) ->
 
 def _undo_sentence(learner: bool) -> str:
     if learner:
-        return "the cluster stays healthy between steps; an interrupted plan can be resumed or undone"
+        return "an interrupted plan can be resumed or undone"
     return "once added, the member must be started: undoing needs a quorum that includes it"
 
 

@@ -135,12 +135,7 @@ def _removal_sentences(
             else f"{name} is the leader and no other voter can take over"
         )
     consequences.append(routine("the node can rejoin only as a new member with an empty data directory"))
-    if row.node is None:
-        consequences.append("its node is not managed by this profile: stop its etcd manually")
-    elif planner_for(provider).is_out_of_reach(row.node):
-        consequences.append(f"the state of {sanitize(row.node.name)} is unknown: its etcd is not stopped")
-    else:
-        consequences += planner_for(provider).removal_notes(row.node)
+    consequences += members_steps.node_fate(provider, row)
     return tuple(consequences)
 
 

@@ -5,7 +5,6 @@ from dataclasses import replace
 
 from etcdtui.errors import AlreadyDone, CannotPlan, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.notes import routine
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.actions.members import pod_plans as membership_plans
 from etcdtui.ops.actions.members import steps as members_steps
@@ -143,7 +142,7 @@ def _shrink(request: Request, wanted: int, count: int) -> ScalingSteps:
     notes = (
         members_steps.size_note(wanted),
         f"removed: {join_names(_reason(state, row) for row in rows)}",
-        routine("each member is removed, its node stopped and decommissioned, and its data archived"),
+        *(note for row in rows for note in members_steps.node_fate(provider, row)),
     )
     return ScalingSteps(steps, notes, removed=[row.name for row in rows], rows=rows, dangerous=True)
 

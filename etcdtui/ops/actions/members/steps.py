@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from etcdtui.errors import CannotPlan, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member
-from etcdtui.model.notes import Note, effect, routine, warning
+from etcdtui.model.notes import Note, Notes, effect, routine, warning
 from etcdtui.model.releases.versions import learner_fault, parse_version
 from etcdtui.model.settings.versions import learners_allowed
 from etcdtui.model.state.membership import MIN_CONNECTED
@@ -442,6 +442,16 @@ def removal_steps(
     if row.node is not None and not planner.is_out_of_reach(row.node) and is_managed(provider):
         steps.append(decommission_step(provider, row.node.name, member_ref(row, member)))
     return steps
+
+
+def node_fate(provider: Provider, row: EndpointRow) -> Notes:
+    """Describe what the `removal_steps` do to the member's node."""
+    planner = planner_for(provider)
+    if row.node is None:
+        return (f"{sanitize(row.name)}: its node is not managed by this profile: stop its etcd manually",)
+    if planner.is_out_of_reach(row.node):
+        return (f"the state of {sanitize(row.node.name)} is unknown: its etcd is not stopped",)
+    return planner.removal_notes(row.node)
 
 
 def select_for_removal(

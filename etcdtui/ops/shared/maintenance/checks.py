@@ -52,7 +52,7 @@ def describe_reclaimed(name: str, before: int, after: int) -> str:
 
 
 def check_can_defragment(facts: Facts) -> Answers:
-    """Check that a member can be defragmented while the others keep serving."""
+    """Check that a member can be defragmented, and that it does not lead meanwhile."""
     member = facts.arguments(CanDefragment).member
     state = facts.state
     row = state.row_of_member(member)
@@ -66,8 +66,7 @@ def check_can_defragment(facts: Facts) -> Answers:
         text = f"{name} is the only voter: no reads or writes while its database is rewritten"
         yield Refusal(f"{text}, {about(space_of(row.reading.status))}", Lift.WAIVER)
     elif state.leader_id != member:
-        others = "the other members keep the quorum" if state.server else "the others keep serving"
-        yield Pass(f"{name} is not the leader: {others}")
+        yield Pass(f"{name} is not the leader")
     elif (target := transferee(state)) is None:
         yield Refusal(f"{name} is the leader and no other voter can take over", Lift.WAIVER)
     else:

@@ -6,7 +6,7 @@ from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.notes import Note, warning
 from etcdtui.model.releases.versions import has_defrag_defect, parse_version
-from etcdtui.model.state.quorum import transferee
+from etcdtui.model.state.quorum import after_losing, transferee
 from etcdtui.model.state.space import Space, space_of
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.arguments.maintenance import (
@@ -136,9 +136,10 @@ def defrag_consequences(
         f"{sanitize(row.name)} {_reclaimable(_space(row), history_size)} ({about(_space(row))})"
         for row in rows
     )
+    others_serve = not state.server and all(after_losing(state, [row]).has_quorum for row in rows)
     consequences: list[Note | str] = [
         "a member does not respond while it is defragmented"
-        + ("" if state.server else "; the others keep serving"),
+        + ("; the others keep serving" if others_serve else ""),
         f"space to reclaim: {estimates}",
     ]
     leader = next((row for row in rows if row.member_id == state.leader_id), None)

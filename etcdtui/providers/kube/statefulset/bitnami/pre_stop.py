@@ -55,7 +55,7 @@ class PreStop:
         if first := etcd.moves_from:
             if self._client.ordinal_of(node) < first:
                 return False
-            hint = f"scale to {etcd.count_with(node) - 1}, which removes its member first"
+            hint = f"scale to {etcd.count_with(node) - 1}, which removes the pod and its member"
             raise NodeError(f"{removes} (ordinal {first} and higher): {doing} is refused", hint)
         script = self._script(node)
         if script is not None and needs_removal_log(script) and self._log(node):

@@ -36,6 +36,7 @@ from etcdtui.providers.kube.statefulset.pods.joining import (
     has_image_scripts,
 )
 from etcdtui.providers.kube.statefulset.pods.lifecycle import Lifecycle, require_creation, require_next
+from etcdtui.providers.kube.statefulset.pods.side_effects import describe_removed_volume
 from etcdtui.providers.kube.statefulset.provider_base import (
     OBJECT_POLL_INTERVAL,
     POD_TERMINATION_GRACE,
@@ -159,7 +160,7 @@ class Scaling:
         return f"{node}: no longer starts without its data"
 
     def plan_decommission(self, node: str) -> Operation:
-        """Scale down if necessary and remove the node's configuration file. The PVC is kept."""
+        """Scale down if necessary and remove the node's configuration file. It deletes no PVC."""
         scaling = self._plan_scale_down(node)
         rest = self.plan_finish_decommission(node)
 
@@ -229,11 +230,7 @@ class Scaling:
                 with suppress(NotOffered):
                     after_join(self._client).settle()
 
-            pvcs = etcd.pvc_names(node) if isinstance(now.pvcs, Unknown) else now.existing_pvcs(node)
-            if now.etcd.deletes_pvcs or not pvcs:
-                return f"{node}: decommissioned"
-            kept = "is kept with the old member's data until the StatefulSet grows again"
-            return f"{node}: decommissioned; PVC {', '.join(pvcs)} {kept}"
+            return "; ".join(filter(None, (f"{node}: decommissioned", describe_removed_volume(now, node))))
 
         parts = [f"force-delete pod {node}"] if self._client.node_problem(node) else []
         if etcd.own_file:
@@ -241,8 +238,7 @@ class Scaling:
         elif resets_template:
             parts.append(after_join(self._client).settle_summary())
 
-        pvcs = ", ".join(etcd.pvc_names(node)) or "none"
-        parts.append(f"PVCs {'deleted by Kubernetes' if etcd.deletes_pvcs else 'kept'}: {pvcs}")
+        parts.append(describe_removed_volume(state, node) or "it has no PVC")
         check = partial(self._client.require_allowed, *removals)
         return Operation("; ".join(parts), perform, lines_of(*removals), check=check)
 

@@ -1,0 +1,66 @@
+"""Describes what Kubernetes does after a pod is stopped or removed, as far as the objects show it."""
+
+import re
+
+from etcdtui.model.kubernetes.statefulset import INVALID_IMAGE
+from etcdtui.model.notes import Note, effect, warning
+from etcdtui.model.text import name_list
+from etcdtui.model.unknown import Unknown
+from etcdtui.providers.kube.statefulset.bitnami.scripts import hook
+from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState
+
+_ONLY_SLEEPS = re.compile(r"(\S*sh -c )?(\S*/)?sleep \d+s?")
+
+
+def notes_on_stop_in_place(state: StatefulSetState, node: str) -> tuple[Note, ...]:
+    """Only with ``OrderedReady`` does the controller wait for a pod that is not ready."""
+    etcd = state.etcd
+    text = f"meanwhile the pod shows {INVALID_IMAGE}"
+    if etcd.in_order:
+        text += ", which blocks rollouts, and later pods are not recreated (OrderedReady)"
+    elif not etcd.on_delete:
+        text += ", and a rollout would delete other pods all the same (Parallel): start it before one"
+    if state.budgets:
+        text += "; it counts as unavailable for the PodDisruptionBudget"
+    return (effect(f"the stop of {node} ends if its pod is deleted or evicted"), warning(text))
+
+
+def notes_on_removed_volumes(state: StatefulSetState) -> tuple[Note, ...]:
+    """Describe the fate of the volumes of pods that are scaled away."""
+    etcd = state.etcd
+    if not etcd.pvcs:
+        return (effect("they have no PVCs of their own"),)
+    if etcd.deletes_pvcs:
+        return (warning("Kubernetes deletes their PVCs (persistentVolumeClaimRetentionPolicy)"),)
+
+    notes = [effect("this plan leaves their PVCs; adding nodes with these names deletes them")]
+    if _has_pre_stop_hook(state):
+        notes.append(warning("their preStop hook may erase the data on those PVCs"))
+    if leaving := [pvc for pod in state.node_names for pvc in _terminating_pvcs(state, pod)]:
+        notes.append(warning(f"PVC {name_list(leaving)} is being deleted, and goes with its pod"))
+    return tuple(notes)
+
+
+def describe_removed_volume(state: StatefulSetState, pod: str) -> str:
+    """Return the clause about the PVCs of a pod that is being scaled away, or is gone; empty without any."""
+    pvcs = state.etcd.pvc_names(pod) if isinstance(state.pvcs, Unknown) else state.existing_pvcs(pod)
+    if not pvcs:
+        return ""
+    if state.etcd.deletes_pvcs or _terminating_pvcs(state, pod):
+        return f"Kubernetes deletes PVC {', '.join(pvcs)}"
+
+    text = f"PVC {', '.join(pvcs)} is left until the StatefulSet grows again"
+    return f"{text}, but the preStop hook may erase its data" if _has_pre_stop_hook(state) else text
+
+
+def _has_pre_stop_hook(state: StatefulSetState) -> bool:
+    """A pod has the hooks of the template from which it was created."""
+    containers = (container for pod in state.pods.values() for container in pod["spec"]["containers"])
+    commands = (hook(container, "preStop") for container in (state.etcd.template, *containers))
+    return any(command and not _ONLY_SLEEPS.fullmatch(command) for command in commands)
+
+
+def _terminating_pvcs(state: StatefulSetState, pod: str) -> list[str]:
+    if isinstance(state.pvcs, Unknown):
+        return []
+    return [name for name in state.existing_pvcs(pod) if "deletionTimestamp" in state.pvcs[name]["metadata"]]
