@@ -202,6 +202,7 @@ class Code(StrEnum):
     POD_NOT_STARTING = "pod-not-starting", "drift"
     POD_STOPPED = "pod-stopped", "drift"
     POD_OUTDATED = "pod-outdated", "drift", "an older template"
+    POD_WOULD_NOT_RETURN = "pod-would-not-return", "drift", "after its deletion"
     PVC_FOREIGN = "pvc-foreign", "drift", "of another cluster"
     PVC_LEFT_OVER = "pvc-left-over", "drift", "of a removed member"
     PVC_LOST = "pvc-lost", "drift"
