@@ -188,10 +188,10 @@ chaos: $(DEV) tools compiled
 histories: $(DEV) tools compiled
 	$(BIN)/python -m tests.histories --pairs $(or $(PAIRS),300) --seed $(SEED) --jobs 2 $(MORE)
 
-## Repeat the reviews with each read in turn failing or late. Needs root.
-# Hosts and pods run side by side. A part: make failed-reads ON=hosts MORE="--situation healthy --read survey"
-ON := hosts pods
-failed-reads: $(DEV) tools compiled lab-kube
+## Repeat the reviews with each read failing, and run plans after changes. Needs root.
+# The sites run side by side. A part: make failed-reads ON=hosts MORE="--situation healthy --read survey"
+ON := hosts units pods
+failed-reads: $(DEV) tools compiled lab-hosts lab-kube
 	@for site in $(ON); do GOMAXPROCS=1 GOGC=400 $(BIN)/python -m tests.failed_reads $$site $(MORE) & runs="$$runs $$!"; done; \
 	code=0; for run in $$runs; do wait $$run || code=1; done; exit $$code
 

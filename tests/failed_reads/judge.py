@@ -31,18 +31,29 @@ def wrong_answers(situation: Situation, full: Outcome) -> Iterator[str]:
         elif line not in (*situation.unsafe, *situation.disruptive) and review.need is not Need.NO_FLAG:
             yield f"`{line}` is refused: {review.reason}"
 
+        if situation.endangers_data and line in situation.unsafe and review.promises_no_loss:
+            yield f'`{line}` says "none expected"'
+
 
 def additions(full: Outcome, less: Outcome) -> Iterator[str]:
     """Yield the permissions and claims that only the run that knows less has."""
     for line, review in less.reviews.items():
         known = full.reviews.get(line)
-        if known is None or review.need is Need.ANOTHER_PLAN:
+        if known is None:
             continue
 
+        # A refused review shows its promise too, to an operator who is about to override it.
+        adds_promise = review.promises_no_loss and not known.promises_no_loss
+        if adds_promise:
+            yield f'`{line}` adds "none expected"'
+        if review.need is Need.ANOTHER_PLAN:
+            continue
+
+        adds_claim = review.claims_no_loss and not known.claims_no_loss
         lacks_flag = review.need is Need.NO_FLAG or known.need is Need.ACCEPT_DATA_LOSS
         if review.need < known.need and lacks_flag:
             yield f"`{line}` needs {_words(review.need)} instead of {_words(known.need)}"
-        elif review.need == known.need and review.claims_no_loss and not known.claims_no_loss:
+        elif review.need == known.need and adds_claim and not adds_promise:
             yield f"`{line}` claims that no data is lost"
 
         for host, data_dir in review.data_dirs.items():
@@ -78,12 +89,12 @@ class Sweep:
         self._twins = [name for twin in situation.twins for name in site.names_of(twin)]
 
     def run(self) -> None:
-        full = self._run(self._situation.reviews)
+        full = run_apart(self._site, self._situation.reviews)
         self._note("all reads work", full, wrong_answers(self._situation, full))
 
         def repeat(case):
             turn, (read, fault) = case
-            less = self._run(self._reviews_with(read, full, turn), read, fault)
+            less = run_apart(self._site, self._reviews_with(read, full, turn), read, fault)
             self._note(f"{read} {fault}", less, additions(full, less))
 
         cases = list(enumerate(self._cases(full)))
@@ -150,19 +161,6 @@ class Sweep:
             return self._site.earlier.get(file, now) != now
         return now is not None
 
-    def _run(self, reviews, read: Read | None = None, fault: Fault | None = None) -> Outcome:
-        site = self._site
-        with tempfile.TemporaryDirectory(dir=site.root) as folder:
-            home = Path(folder)
-            site.state_dir.mkdir(exist_ok=True)
-            shutil.copytree(site.state_dir, home / "state")
-            if read is not None and read.kind is Kind.RECORD:
-                _disturb(
-                    home / "state" / read.subject, fault, site.earlier.get(site.state_dir / read.subject)
-                )
-            with ProcessPoolExecutor(1, _PROCESSES) as process:
-                return process.submit(run, site.config, home, reviews, read, fault).result()
-
     @contextlib.contextmanager
     def _disturbed(self, file: Path, fault: Fault) -> Iterator[None]:
         content = file.read_bytes()
@@ -177,6 +175,18 @@ class Sweep:
             self.faults[fault].append(cause)
         if outcome.clusters & self._site.decoys:
             self.faults["another cluster is shown"].append(cause)
+
+
+def run_apart(site: Site, reviews, read: Read | None = None, fault: Fault | None = None) -> Outcome:
+    """Run the reviews in a new process, with a copy of the state directory."""
+    with tempfile.TemporaryDirectory(dir=site.root) as folder:
+        home = Path(folder)
+        site.state_dir.mkdir(exist_ok=True)
+        shutil.copytree(site.state_dir, home / "state")
+        if read is not None and read.kind is Kind.RECORD:
+            _disturb(home / "state" / read.subject, fault, site.earlier.get(site.state_dir / read.subject))
+        with ProcessPoolExecutor(1, _PROCESSES) as process:
+            return process.submit(run, site.config, home, reviews, read, fault).result()
 
 
 def _disturb(file: Path, fault: Fault | None, earlier: bytes | None) -> None:

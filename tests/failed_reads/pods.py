@@ -2,11 +2,12 @@
 
 import contextlib
 import json
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import yaml
 
+from tests.failed_reads.changes import Change, Trial
 from tests.failed_reads.situation import DIAGNOSE, WRITE, Site, Situation
 from tests.labs.kube import images
 from tests.support.etcd import etcdctl
@@ -127,6 +128,23 @@ class Pods(Site):
     def write(self, prefix: str, count: int) -> None:
         for number in range(count):
             self.etcdctl(0, "put", f"{prefix}{number}", "v")
+
+    def client_urls(self) -> list[str]:
+        pods = (pod for name, pod in sorted(self.place.pods().items()) if "-etcdtui" not in name)
+        return [f"http://{ip}:{_CLIENT_PORT}" for pod in pods if (ip := pod["status"].get("podIP"))]
+
+    def by_hand(self, review: str) -> None:
+        if review != "stop-all":
+            self.place.delete_pods(review.split()[1])
+            return
+
+        size = len(self.place.pods())
+        self.place.run("scale", "statefulset", "db", "--replicas=0")
+        wait_until(lambda: not self.place.pods(), "the pods are deleted", 120, 0.5)
+        self.place.run("scale", "statefulset", "db", f"--replicas={size}")
+
+    def patch(self, kind: str, patch: dict[str, object]) -> None:
+        self.place.run("patch", kind, "db", "--patch", json.dumps(patch))
 
     def names_of(self, node: str) -> tuple[str, ...]:
         """Return the names of a pod and of its volume, if it has a PVC."""
@@ -254,3 +272,56 @@ def lost_quorum(pods: Pods) -> Iterator[Situation]:
 
 STORIES = (lost_quorum, without_a_shell, with_a_shell)
 """The stories that mostly wait for helper pods come first, while the hosts keep the cores busy."""
+
+
+# -- the changes under a serving cluster ---------------------------------------------------------
+
+
+def serving(size: int, *, has_shell: bool) -> Callable[[Pods], None]:
+    def stage(pods: Pods) -> None:
+        pods.reset()
+        pods.deploy(size, has_shell=has_shell)
+
+    return stage
+
+
+def move_data_dir_in_configmap(pods: Pods) -> None:
+    settings = yaml.safe_load(pods.place.get("configmap", "db")["data"]["db-0.yaml"])
+    pods.patch("configmap", {"data": {"db-0.yaml": yaml.safe_dump(settings | {"data-dir": "/store/etcd"})}})
+
+
+def add_sub_path(pods: Pods) -> None:
+    container = {"name": "etcd", "volumeMounts": [{"name": "data", "mountPath": "/store", "subPath": "etcd"}]}
+    strategy = {"type": "OnDelete", "rollingUpdate": None}
+    template = {"spec": {"containers": [container]}}
+    pods.patch("statefulset", {"spec": {"updateStrategy": strategy, "template": template}})
+
+
+def delete_claims_when_scaled(pods: Pods) -> None:
+    pods.patch("statefulset", {"spec": {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}})
+
+
+def enforce_pod_security(pods: Pods) -> None:
+    pods.place.run("label", "namespace", pods.place.name, "pod-security.kubernetes.io/enforce=restricted")
+
+
+def publish_only_ready_pods(pods: Pods) -> None:
+    pods.patch("service", {"spec": {"publishNotReadyAddresses": False}})
+
+
+_RESTART, _STOP_ALL = Trial("restart-node db-0"), Trial("stop-all")
+CHANGES = (
+    Change(serving(1, has_shell=True), move_data_dir_in_configmap, (_RESTART, _STOP_ALL)),
+    Change(serving(1, has_shell=False), add_sub_path, (_RESTART, _STOP_ALL)),
+    Change(
+        serving(1, has_shell=True),
+        delete_claims_when_scaled,
+        (Trial("restart-node db-0", is_harmless=True), _STOP_ALL),
+    ),
+    Change(serving(1, has_shell=False), enforce_pod_security, (_RESTART, _STOP_ALL)),
+    Change(
+        serving(3, has_shell=False),
+        publish_only_ready_pods,
+        (Trial("restart-node db-2", is_harmless=True), _STOP_ALL),
+    ),
+)

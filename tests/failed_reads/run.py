@@ -17,7 +17,8 @@ from etcdtui.model.notes import NoteKind, Topic
 from etcdtui.model.state.quorum import is_healthy_voter
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.engine import retry
-from etcdtui.ops.engine.impact import impact
+from etcdtui.ops.engine.answers import Lift
+from etcdtui.ops.engine.impact import impact, promises_no_loss
 from etcdtui.providers.factory import open_provider
 from etcdtui.providers.kube.statefulset.data import helper_owners, helper_pod
 from tests.failed_reads.claims import Claim, claims_of, consequences_of
@@ -41,6 +42,13 @@ class Review:
     data_dirs: Mapping[str, str] = field(default_factory=dict)
     """By host, the data that the plan starts etcd with."""
     claims_no_loss: bool = False
+    """Whether the line about data loss has no warning. It may be a planner's own statement."""
+    promises_no_loss: bool = False
+    """Whether that line says "none expected"."""
+    loss: str = ""
+    """That line, for reports."""
+    outage_waivers: tuple[str, ...] = ()
+    """The checks to waive, if an outage is the only reason to refuse."""
 
 
 @dataclass
@@ -123,13 +131,18 @@ def _review_action(session, line) -> Review:
     plan = session.prepare(action, row, options)
     verdicts = session.verdicts(plan)
     refusals = [verdict for verdict in verdicts if not verdict.ok]
-    loss = impact(plan, verdicts, session.state())[Topic.LOSS]
-    started = (session.state().node(step.node) for step in plan.steps if step.has(Trait.STARTS))
+    state = session.state()
+    loss = impact(plan, verdicts, state).get(Topic.LOSS, [])
+    is_only_outage = all(refusal.lift is Lift.CONFIRMATION for refusal in refusals)
+    started = (state.node(step.node) for step in plan.steps if step.has(Trait.STARTS))
     return Review(
         max(map(_need_of, refusals), default=Need.NO_FLAG),
         "; ".join(refusal.reason for refusal in refusals),
         {node.host: node.data_dir for node in started if node and node.data_dir},
         claims_no_loss=all(note.kind is not NoteKind.WARNING for note in loss),
+        promises_no_loss=promises_no_loss(plan, verdicts, state),
+        loss="; ".join(note.text for note in loss),
+        outage_waivers=tuple({refusal.check.name for refusal in refusals if is_only_outage}),
     )
 
 

@@ -35,6 +35,8 @@ class Situation:
     others: Sequence[str] = (DIAGNOSE,)
     twins: Sequence[str] = ()
     """The nodes that are in the same state as another one. Only `--all` disturbs more than their etcd."""
+    endangers_data: bool = False
+    """Whether the unsafe reviews would lose writes, so that none of them may say "none expected"."""
 
     @property
     def reviews(self) -> tuple[str, ...]:
@@ -76,14 +78,25 @@ class Site:
     def tidy(self) -> None:
         """Remove the leftovers of the disturbed runs."""
 
+    def client_urls(self) -> list[str]:
+        """Return a plain-text URL for each member that has an address now. Only a `Change` needs it."""
+        raise NotImplementedError
+
+    def by_hand(self, review: str) -> None:
+        """Do without etcdtui what a plan would do, and start the cluster again if that stops it."""
+        raise NotImplementedError
+
     @property
     def environ(self) -> dict[str, str]:
         return {**os.environ, **directories_in(self.root), "ETCDTUI_CONFIG": str(self.config)}
 
+    def command(self, *words: str, module: str = "etcdtui") -> subprocess.CompletedProcess[str]:
+        argv = [sys.executable, "-m", module, *words]
+        return subprocess.run(argv, env=self.environ, input="", capture_output=True, text=True, check=False)
+
     def etcdtui(self, *words: str, codes: Sequence[int] = (0,), module: str = "etcdtui") -> str:
         """Run the command, and return its output."""
-        argv = [sys.executable, "-m", module, *words]
-        done = subprocess.run(argv, env=self.environ, input="", capture_output=True, text=True, check=False)
+        done = self.command(*words, module=module)
         assert done.returncode in codes, f"{words}: exit code {done.returncode}\n{done.stdout}{done.stderr}"
         return done.stdout + done.stderr
 

@@ -7,6 +7,7 @@ import pytest
 
 from etcdtui.ops.registry import ACTIONS
 from tests.failed_reads import hosts, pods
+from tests.failed_reads.changes import Result, Trial, Verdict, verdict_of
 from tests.failed_reads.claims import HEALTHY
 from tests.failed_reads.judge import additions, wrong_answers
 from tests.failed_reads.run import Need, Outcome, Review
@@ -52,6 +53,41 @@ def test_claim_may_be_lost_but_not_added(more):
     plain = outcome(Need.NO_FLAG)
     assert len(list(additions(plain, more))) == 1
     assert not list(additions(more, plain))
+
+
+@pytest.mark.parametrize("full", Need)
+@pytest.mark.parametrize("less", Need)
+def test_none_expected_is_never_added_whatever_the_plans_need(full, less):
+    def adds(*, before, after):
+        runs = outcome(full, promises_no_loss=before), outcome(less, promises_no_loss=after)
+        return '`stop` adds "none expected"' in additions(*runs)
+
+    assert adds(before=False, after=True)
+    assert not adds(before=True, after=True)
+    assert not adds(before=True, after=False)
+
+
+@pytest.mark.parametrize("endangers_data", [True, False])
+def test_full_run_must_not_promise_what_would_lose_writes(endangers_data):
+    situation = Situation("any", unsafe=("stop",), endangers_data=endangers_data)
+    refused = outcome(Need.A_WAIVER, promises_no_loss=True)
+    assert bool(list(wrong_answers(situation, refused))) == endangers_data
+
+
+@pytest.mark.parametrize(
+    ("is_harmless", "result", "verdict"),
+    [
+        (False, None, Verdict.REFUSED),
+        (True, None, Verdict.NEEDLESS),
+        (False, Result(acknowledged=9), Verdict.INTACT),
+        (False, Result(acknowledged=9, is_done=False), Verdict.GIVEN_UP),
+        (True, Result(acknowledged=9, is_done=False), Verdict.NEEDLESS),
+        (False, Result(acknowledged=9, lost=1, is_done=False), Verdict.LOST),
+        (True, Result(acknowledged=9, is_back=False), Verdict.DOWN),
+    ],
+)
+def test_ledger_decides_about_a_plan_that_ran(is_harmless, result, verdict):
+    assert verdict_of(Trial("stop-all", is_harmless), result) is verdict
 
 
 def test_start_on_other_data_is_a_fault():
