@@ -9,6 +9,7 @@ from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
 from etcdtui.model.durations import parse_duration
 from etcdtui.model.findings.base import critical, names, not_checked, observing, ok, run, warning
 from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.data_in_use import comeback_of
 from etcdtui.model.findings.mounts import storage_of
 from etcdtui.model.findings.startup import has_other_peer_urls
 from etcdtui.model.health import Finding, Instruction, Remedy
@@ -16,6 +17,7 @@ from etcdtui.model.observed.facts import COMPARED_SETTINGS, ClusterFacts
 from etcdtui.model.settings.effective import differences
 from etcdtui.model.settings.member import Flaw, MemberSettings
 from etcdtui.model.settings.setting import describe
+from etcdtui.model.state.host_comeback import repeats
 from etcdtui.model.state.space import spaces
 from etcdtui.model.text import name_list, plural, sanitize, si_bytes
 from etcdtui.model.unknown import ABSENT
@@ -85,6 +87,8 @@ def _fatal_settings(state: ClusterState, facts: ClusterFacts) -> Iterator[Findin
                 flaw is Flaw.LOST_ADDRESS and _move(state, facts, row)
             ):
                 # The check "peer URLs" reports this.
+                continue
+            if repeats(problem, comeback_of(state, row)):
                 continue
             code = Code.SETTINGS_FILE_EMPTY if flaw is Flaw.EMPTY_FILE else None
             if row.reading.answered or runs:

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from typing import NamedTuple
 
+from etcdtui.model.observed.data_use import DataUse
 from etcdtui.model.observed.mounts import NodeStorage
 from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.text import duration, name_list, plural, sanitize
@@ -243,6 +244,8 @@ class ClusterFacts:
     """The members whose client port other machines can use without a certificate or a login."""
     open_peer_ports: tuple[str, ...] = ()
     """The same for the peer port, which never needs a login."""
+    data_uses: Mapping[str, DataUse] = field(default_factory=dict)
+    """By `EndpointRow.name`. Only for the running members on hosts and in local clusters."""
 
     def unchecked_lines(self, members: Container[str] | None = None) -> list[tuple[str, str]]:
         """Return the check and a text like ``n1, n2: reason`` for each reason, for all or some members."""
@@ -268,4 +271,5 @@ class ClusterFacts:
             )
             for name, member_settings in self.settings.items()
         }
-        return replace(self, certificates=certificates, settings=settings)
+        uses = {name: use for name, use in self.data_uses.items() if use.disposals or not use.is_in_place}
+        return replace(self, certificates=certificates, settings=settings, data_uses=uses)

@@ -210,6 +210,11 @@ def moved_peer_urls(settings: MemberSettings, listed: Sequence[str]) -> tuple[st
     return advertised
 
 
+def forced_new_cluster(settings: MemberSettings) -> Setting | None:
+    """Return the setting with which each start drops all other members."""
+    return settings.values[FORCE_NEW_CLUSTER] if is_enabled(settings, FORCE_NEW_CLUSTER) else None
+
+
 def with_rejoin_problems(settings: MemberSettings, peer_urls: Sequence[str], members: int) -> MemberSettings:
     """Add the settings with which etcd starts, but not as a member of its cluster.
 
@@ -219,8 +224,7 @@ def with_rejoin_problems(settings: MemberSettings, peer_urls: Sequence[str], mem
     """
     if members < 2:
         return settings
-    if is_enabled(settings, "force-new-cluster"):
-        forced = settings.values["force-new-cluster"]
+    if forced := forced_new_cluster(settings):
         settings = settings.with_problems(SettingProblem.of(forced, "would split it from the cluster"))
     if moved_peer_urls(settings, peer_urls):
         text = f"does not match the member list ({sanitize(', '.join(peer_urls), 120)})"

@@ -17,6 +17,7 @@ class Flaw(StrEnum):
     SET_TWICE = "set-twice"
     LOST_ADDRESS = "lost-address"
     MOVED_PEER_URL = "moved-peer-url"
+    NO_DATA = "no-data"
 
 
 @dataclass(frozen=True, slots=True)

@@ -35,13 +35,14 @@ from etcdtui.providers.local.data_dir import LocalArchive
 from etcdtui.providers.local.leftovers import LocalLeftovers
 from etcdtui.providers.local.lifecycle import LocalLifecycle
 from etcdtui.providers.local.node import LocalNode, send, wait_for_exit
-from etcdtui.providers.local.node_config import read_config
+from etcdtui.providers.local.node_config import read_config, read_data_use
 from etcdtui.providers.local.node_lock import LocalLocking
 from etcdtui.providers.local.ports import accepts, port_of
 from etcdtui.providers.local.provisioning import LocalProvisioning
 from etcdtui.providers.local.reconfigure import LocalSettings
 from etcdtui.providers.machine import this_machine
 from etcdtui.providers.parts.reading import Inspector, Observer
+from etcdtui.providers.settings.comebacks import read_comebacks
 from etcdtui.providers.settings.node_config import NodeConfig
 from etcdtui.tasks import Tasks
 
@@ -108,6 +109,9 @@ class LocalProvider(Provider, Observer):
             running_settings=settings.running_settings,
             try_settings=settings.try_settings,
             inspect_data=self.data.inspect_data,
+            comebacks=lambda names, state: read_comebacks(
+                self, names, state, start_obstacle=self._start_obstacle
+            ),
         )
         self._tasks = IoTasks(self.name)
         self._site = f"{this_machine()} {self.directory.resolve()}"
@@ -307,6 +311,15 @@ class LocalProvider(Provider, Observer):
 
     def node_config(self, node: str) -> NodeConfig:
         has_options = bool(self._cluster.spec.options)
-        return read_config(
+        config = read_config(
             self._cluster.command(node), self.directory / CLUSTER_FILE, check_flags=has_options
         )
+        use = read_data_use(self._cluster.node(node).process(), config.settings, self.directory)
+        return replace(config, data_use=use)
+
+    def _start_obstacle(self, node: str) -> str:
+        try:
+            self._cluster.binary_for(node)
+        except ProviderError as error:
+            return error.message
+        return ""

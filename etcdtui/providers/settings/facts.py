@@ -1,7 +1,7 @@
 """Reads the certificates and settings of all members, as far as the provider has access to them."""
 
 import contextlib
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 from urllib.parse import urlsplit
@@ -25,6 +25,8 @@ from etcdtui.providers.settings.node_config import NodeConfig
 from etcdtui.tasks import run_all
 
 HANDSHAKE_TIMEOUT = 2.0
+READ_TIMEOUT = 20.0
+"""Seconds for which a review waits for the facts."""
 _Configs = Iterable[tuple[EndpointRow, NodeConfig | None]]
 _LOAD_FAILURE = "ALERT_INTERNAL_ERROR"
 """etcd loads its key pair for every handshake, and sends this TLS alert if that fails."""
@@ -44,7 +46,21 @@ def read_facts(provider: Provider, state: ClusterState, timeout: float) -> Clust
     """Read all facts in parallel, within `timeout` seconds. Never raises: see `ClusterFacts.unchecked`."""
     rows = {row.name: row for row in reversed(state.rows) if _is_member(state, row)}
     configs = [(row, None) for row in reversed(rows.values())]
-    members = _read_members(provider, configs, timeout, state.scaled(HANDSHAKE_TIMEOUT))
+    return _facts(state, _read_members(provider, configs, timeout, state.scaled(HANDSHAKE_TIMEOUT)))
+
+
+def read_file_facts(
+    provider: Provider,
+    state: ClusterState,
+    rows: Iterable[EndpointRow],
+    timeout: float,
+    beside: Sequence[Callable[[], None]],
+) -> ClusterFacts:
+    """Like `read_facts`, for some members and without handshakes. `beside` are reads to run meanwhile."""
+    return _facts(state, _read_members(provider, [(row, None) for row in rows], timeout, None, beside))
+
+
+def _facts(state: ClusterState, members: Sequence[_Member]) -> ClusterFacts:
     certificates = _certificates([member.tls for member in members])
     return ClusterFacts(
         certificates,
@@ -55,6 +71,11 @@ def read_facts(provider: Provider, state: ClusterState, timeout: float) -> Clust
         },
         tuple(unchecked for member in members for unchecked in _unchecked(member)),
         len({fact.certificate.fingerprint for fact in certificates if fact.certificate}),
+        data_uses={
+            member.row.name: member.tls.config.data_use
+            for member in members
+            if member.tls.config and member.tls.config.data_use
+        },
     )
 
 
@@ -63,13 +84,20 @@ def read_tls(provider: Provider, configs: _Configs, timeout: float) -> list[Memb
     return [member.tls for member in _read_members(provider, configs, timeout, HANDSHAKE_TIMEOUT)]
 
 
-def _read_members(provider: Provider, configs: _Configs, timeout: float, handshake: float) -> list[_Member]:
+def _read_members(
+    provider: Provider,
+    configs: _Configs,
+    timeout: float,
+    handshake: float | None,
+    beside: Sequence[Callable[[], None]] = (),
+) -> list[_Member]:
     members = [_Member(row, _member_tls(row, config)) for row, config in configs]
-    tasks: list[Callable[[], None]] = []
+    tasks = list(beside)
     for member in members:
         readers: dict[Role | None, Callable[[], None]] = {
             role: partial(_read_port, provider, member, role, url, handshake)
             for role, url in _ports(member.row)
+            if handshake is not None
         }
         if not member.tls.config and member.row.node and provider.inspector.node_config is not None:
             readers[None] = partial(

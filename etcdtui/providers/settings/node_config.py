@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 
 from etcdtui.errors import EtcdtuiError
+from etcdtui.model.observed.data_use import DataUse
 from etcdtui.model.observed.facts import Defect
 from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.settings.member import Flaw, MemberSettings, SettingProblem
@@ -38,13 +39,15 @@ class TlsFile:
 
 @dataclass(frozen=True, slots=True)
 class NodeConfig:
-    """Everything that the next start of a node's etcd depends on, except for its data."""
+    """Everything that the next start of a node's etcd depends on, except for the content of its data."""
 
     settings: MemberSettings
     files: Mapping[str, TlsFile] = field(default_factory=dict)
     """By the name of the setting, such as ``peer-cert-file``."""
     kubeadm: KubeadmPki | None = None
     """The certificates of the control plane on the same host, if kubeadm created one."""
+    data_use: DataUse | None = None
+    """None for a pod of a StatefulSet."""
 
 
 def settings_or_unknown(read: Callable[[], NodeConfig]) -> MemberSettings:

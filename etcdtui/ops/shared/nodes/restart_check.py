@@ -1,7 +1,6 @@
-"""Checks before a restart that the nodes' files and settings let them start and rejoin."""
+"""Checks a restart with what only its plan knows: it tries the new settings, and reads the stored data."""
 
 import contextlib
-import re
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextvars import ContextVar
 from dataclasses import replace
@@ -10,29 +9,25 @@ from functools import partial
 from etcdtui.errors import EtcdtuiError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.notes import Note, harm, routine, warning
-from etcdtui.model.observed.facts import CertificateFact, Role, Unchecked, shared_problems
+from etcdtui.model.observed.facts import Role, Unchecked, shared_problems
 from etcdtui.model.settings.member import SettingProblem
 from etcdtui.model.settings.setting import Changes
-from etcdtui.model.settings.versions import is_version_specific
+from etcdtui.model.state.host_comeback import certificate_obstacles
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.model.waivers import Risk
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.nodes import StartNode, StopNode
-from etcdtui.ops.arguments.purposes import Purpose
-from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
-from etcdtui.ops.arguments.settings import Reconfigure, Restart
 from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts, Moment, optional
+from etcdtui.ops.shared.nodes import repairs
 from etcdtui.ops.shared.nodes.startable import check_startable
 from etcdtui.providers.base import Provider
-from etcdtui.providers.settings.facts import read_facts
+from etcdtui.providers.settings.facts import READ_TIMEOUT, read_facts
 from etcdtui.tasks import Tasks
 
-READ_TIMEOUT = 20.0
 MAX_REASONS = 3
-_UNKNOWN_FLAG = re.compile(r"flag provided but not defined: -+(\S+)")
 _may_try = ContextVar("may_try", default=True)
 
 
@@ -67,12 +62,10 @@ def check_restart(
         return ()
     names = {row.name for row in rows}
     facts = read_facts(provider, state, state.scaled(READ_TIMEOUT))
-    # A member that is down has no connections to lose, and restarting it may be the first step of a repair.
     has_connections = any(row.reading.answered for row in rows)
     peers = {row.name for row in state.rows if row.reading.answered} if has_connections else set()
-    needed = [fact for fact in facts.certificates if _is_needed(fact, names, peers, len(state.members))]
     reasons = [
-        *(problem.message for problem in shared_problems(needed, state.wall_time) if problem.is_fatal),
+        *(obstacle.reason for obstacle in certificate_obstacles(state, facts, names)),
         *_setting_problems(
             {name: settings.problems for name, settings in facts.settings.items() if name in names},
             changed or (),
@@ -149,12 +142,7 @@ def _ask_etcd(
 def check_restarts(facts: Facts) -> Answers:
     """Run `check_restart` for the nodes that the steps restart."""
     plan = facts.plan
-    edits = [edit for edit in all_args(facts.steps, Reconfigure) if edit.restarts]
-    # The present files prove nothing about a node that gets other certificates, data or addresses.
-    gets_other_files = plan.pursues(Purpose.OTHER_FILES) or any(
-        edit.undo or edit.restart is not Restart.ROLLING for edit in edits
-    )
-    if gets_other_files or plan.has(Trait.REPLACES_DATA | Trait.CHANGES_MEMBERS):
+    if repairs.gets_other_files(facts):
         return
 
     started = {start.node for start in all_args(facts.steps, StartNode)}
@@ -164,27 +152,14 @@ def check_restarts(facts: Facts) -> Answers:
         # The undo is the repair of a node that does not start.
         nodes &= {row.node.name for row, _ in facts.state.answering if row.node}
 
-    changes_version = any(step.is_a(SwitchVersion, RestartWithVersion) for step in plan.steps)
-    # A trial start has one set of changes for all nodes.
-    changed = edits[0].settings if edits and plan.pursues(Purpose.CHOSEN_SETTINGS) else None
+    changes_version = repairs.changes_version(plan)
+    changed = repairs.chosen_settings(facts)
     with without_trials() if facts.moment is Moment.STEP else contextlib.nullcontext():
         notes = check_restart(
             facts.provider, facts.state, sorted(nodes), changes_version=changes_version, changed=changed
         )
     for note in notes:
         yield optional(note) if isinstance(note, Unknown) else note
-
-
-def _is_needed(fact: CertificateFact, restarted: set[str], peers: set[str], members: int) -> bool:
-    """Return whether the restarted members depend on a certificate."""
-    if fact.role.is_kubernetes:
-        return False
-    if fact.role.is_peer and members == 1:
-        # Without peers, etcd only has to be able to load the files.
-        return fact.certificate is None or any(problem.is_about_key for problem in fact.problems)
-    if fact.role in (Role.CLIENT, Role.CLIENT_CA):
-        return bool(peers)
-    return fact.member in restarted or (fact.role.is_peer and fact.member in peers)
 
 
 def _setting_problems(
@@ -194,11 +169,6 @@ def _setting_problems(
     members_by_problem: dict[str, list[str]] = {}
     for name, node_problems in problems.items():
         for problem in node_problems:
-            is_changed = any(
-                re.search(rf"(?<!\w){re.escape(key)}(?![\w-])", problem.terms) for key in changed
-            )
-            # The flags were parsed by the current binary, but the next one may know more.
-            flag = _UNKNOWN_FLAG.search(problem.terms)
-            if not (is_changed or (changes_version and flag and is_version_specific(flag[1]))):
+            if not repairs.is_changed(problem.terms, changed, changes_version):
                 members_by_problem.setdefault(problem.text, []).append(sanitize(name, 60))
     return [f"{name_list(members)}: {problem}" for problem, members in members_by_problem.items()]

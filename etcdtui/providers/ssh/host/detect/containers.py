@@ -94,6 +94,10 @@ class Container:
         nearest = max(filter(PurePosixPath(path).is_relative_to, self.mounts), key=len, default="")
         return nearest if nearest in self.volumes else ""
 
+    def is_in_memory(self, path: str) -> bool:
+        """Return whether a path inside the container is on a tmpfs, which ends with each stop."""
+        return any(map(PurePosixPath(path).is_relative_to, self.mounts)) and not self.mount_point_of(path)
+
     def is_private(self, url: str) -> bool:
         """Return whether a URL names this container in a way that only its own networks understand."""
         return self.has_own_network and urlsplit(url).hostname in (self.name, *self.aliases, *self.addresses)
@@ -154,7 +158,8 @@ def parse_container(tool: str, text: str, plain_volumes: Collection[str]) -> Con
             argv=(path, *arguments),
             env={name: value for name, _, value in variables if name.startswith(("ETCD_", "ETCDCTL_"))},
             cwd=str(config.get("WorkingDir") or "/"), user=str(config.get("User") or ""),
-            mounts={str(mount["Destination"]): _source(mount, plain_volumes) for mount in mounts},
+            mounts=dict.fromkeys(map(str, host.get("Tmpfs") or ()), "")
+            | {str(mount["Destination"]): _source(mount, plain_volumes) for mount in mounts},
             volumes={
                 str(mount["Destination"]): str(mount.get("Name") or mount.get("Source"))
                 for mount in mounts if mount.get("Type") != "tmpfs"

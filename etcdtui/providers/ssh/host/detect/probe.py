@@ -17,7 +17,7 @@ UNIT_PROPERTIES = (
     "Id", "LoadState", "ActiveState", "SubState", "MainPID", "NRestarts", "StateChangeTimestamp", "Result",
     "ExecMainStatus", "UnitFileState", "ExecStart", "Environment", "EnvironmentFiles", "Restart", "User",
     "FragmentPath", "DropInPaths", "Job", "MemoryMax", "ExecMainPID", "RestartUSec",
-    "WorkingDirectory", "StandardOutput", "StandardError",
+    "WorkingDirectory", "StandardOutput", "StandardError", "BindPaths",
 )  # fmt: skip
 
 ARGUMENTS = Script(

@@ -265,6 +265,17 @@ def _of_script(script: str, given: Sequence[str], env: dict[str, str], read: Rea
     return started
 
 
+def script_commands(script: str, env: Mapping[str, str], argv: Sequence[str]) -> Iterator[list[str]]:
+    """Yield the words of each command of a script, with its variables expanded."""
+    variables = dict(env) | {str(number): argument for number, argument in enumerate(argv)}
+    for words in _commands(script, variables, argv[1:]):
+        while words and (words[0] in _KEYWORDS or words[0] == "export" or re.match(r"\w+=", words[0])):
+            name, equals, value = words.pop(0).partition("=")
+            if equals:
+                variables[name] = value
+        yield words
+
+
 def _drop_unknown(words: Sequence[str]) -> Iterator[str]:
     """Drop words that could not be evaluated, together with the flags that they are values of."""
     for word, following in zip(words, (*words[1:], ""), strict=True):

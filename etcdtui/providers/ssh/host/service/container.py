@@ -2,15 +2,20 @@
 
 from etcdtui.errors import NodeError
 from etcdtui.model.cluster import RunState
+from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, of_argv
+from etcdtui.model.settings.effective import ReadFile
 from etcdtui.model.text import sanitize
 from etcdtui.polling import attempts
 from etcdtui.providers.progress import report_progress
 from etcdtui.providers.ssh.host.detect.containers import REMOVED, Container
+from etcdtui.providers.ssh.host.detect.probe import ProbeResult
+from etcdtui.providers.ssh.host.detect.shell_command import unwrap_command
 from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.service.manager import (
     POLL,
     Control,
+    NextStart,
 )
 from etcdtui.providers.ssh.host.service.process import Supervised
 from etcdtui.providers.ssh.host.settings.recreate import compose_up
@@ -57,6 +62,15 @@ class InContainer(Supervised):
         return (
             path := self._first_missing(sources)
         ) and f"its container mounts {path}, which no longer exists"
+
+    def next_start(self, probe: ProbeResult, read: ReadFile) -> NextStart:
+        """The detected command lacks ``--force-new-cluster``, but the engine passes it at each start."""
+        container = self._container
+        start = super().next_start(probe, read)
+        argv = unwrap_command(container.argv, container.env, lambda _: "").argv
+        flags = of_argv(argv, f"the command of the container {container.name}")
+        forced = tuple(flag for flag in flags if flag.name == FORCE_NEW_CLUSTER)
+        return start._replace(variables=start.variables + forced)
 
     def reads_log_as_root(self) -> bool:
         return self._container.needs_root

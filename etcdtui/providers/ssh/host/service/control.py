@@ -23,6 +23,7 @@ from etcdtui.providers.ssh.host.service.manager import (
 )
 from etcdtui.providers.ssh.host.service.managers import manager_of
 from etcdtui.providers.ssh.host.service.start_method import start_method
+from etcdtui.providers.ssh.host.shared_reads import read_shared
 
 KILL_WAIT = 5.0
 
@@ -65,9 +66,13 @@ class ServiceControl:
         method = start_method(self.host, manager.command(HostAction.START, pid))
         return replace(operation, check=self._require_startable, start=method)
 
+    def start_obstacle(self) -> str:
+        """See `Manager.start_obstacle`."""
+        return read_shared(self.host, "start obstacle", self._manager.start_obstacle)
+
     def _require_startable(self) -> None:
         """Refuse a plan that stops a running etcd and could not start it again."""
-        if self._latest_pid() is not None and (obstacle := self._manager.start_obstacle()):
+        if self._latest_pid() is not None and (obstacle := self.start_obstacle()):
             problem = f"{self.host.name} would not start again: {sanitize(obstacle, 300)}"
             raise GuardRefused(problem, "fix that first; nothing was stopped")
 

@@ -9,13 +9,13 @@ from typing import NamedTuple
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, NotReadable
-from etcdtui.model.settings.arguments import of_argv
+from etcdtui.model.observed.data_use import DataUse
+from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, of_argv
 from etcdtui.model.settings.effective import Launch, listen_addresses, resolve
 from etcdtui.model.settings.member import Flaw, MemberSettings, SettingProblem
 from etcdtui.model.settings.setting import Setting
 from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.model.text import sanitize
-from etcdtui.providers.preludes import EXISTS
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.settings.node_config import (
     NodeConfig,
@@ -30,6 +30,7 @@ from etcdtui.providers.ssh.host.detect.probe import ProbedProcess, ProbeResult
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.kubeadm.pki_survey import KUBEADM_FILES, parse_pki
 from etcdtui.providers.ssh.host.service.managers import manager_of
+from etcdtui.providers.ssh.host.settings import data_use
 from etcdtui.providers.ssh.host.settings.addresses import closest_address, host_addresses
 from etcdtui.providers.ssh.host.shared_reads import full_probe, read_shared
 from etcdtui.providers.ssh.host.tls.content import tls_file
@@ -37,7 +38,7 @@ from etcdtui.providers.ssh.host.tls.content import tls_file
 # Arguments: etcd's pid (may be empty), its working directory, then pairs of a kind and a value. The output
 # has a section for each pair, which starts with the line "@ STATUS". etcd's flags come on standard input.
 _INSPECT = Script(
-    SAFELY, KUBEADM_FILES, EXISTS, script_file(__name__, "node_config_inspect.sh"), optional="ip"
+    SAFELY, KUBEADM_FILES, data_use.DATA_USE, script_file(__name__, "node_config_inspect.sh"), optional="ip"
 )
 
 
@@ -103,10 +104,16 @@ def read_config(host: Host, probe: ProbeResult | None = None) -> NodeConfig:
         items.append(("data", posixpath.join(data_dir, "member")))
     sources = [*texts, *manager_of(host).definition_files(probe), *paths.values()]
     items += [("mode", path) for path in dict.fromkeys(sources) if path]
+
+    running = process and data_use.Running(
+        service, process, launch, cwd, probe.unit, {**host.detection.files, **texts}
+    )
+    use = data_use.next_place(running) if running else DataUse(unread="its etcd has no process")
+    items += data_use.requests(use, service.unit)
     if ca := paths.get("trusted-ca-file"):
         items.append(("kubeadm", ca))
     if not items:
-        return NodeConfig(settings)
+        return NodeConfig(settings, data_use=use)
     arguments = [str(process.pid) if process else "", cwd, *(word for item in items for word in item)]
     flags = "".join(f"{word}\n" for word in argv[1:]).encode()
     result = host.shell.run_privileged(script(_INSPECT, *arguments), stdin=flags)
@@ -119,6 +126,7 @@ def read_config(host: Host, probe: ProbeResult | None = None) -> NodeConfig:
     }
     problems = list(settings.problems)
     writable: dict[str, str] = {}
+    of_data: list[data_use.Section] = []
     for (kind, value), (status, _, text) in zip(items, sections, strict=True):
         if kind == "address" and status == "missing":
             problems.append(missing_address(value, addresses[value], Flaw.LOST_ADDRESS))
@@ -132,12 +140,18 @@ def read_config(host: Host, probe: ProbeResult | None = None) -> NodeConfig:
             writable |= {path: mode for mode, path in re.findall(r"^(\d+) (.+)", text, re.MULTILINE)}
         elif kind == "data" and status in ("missing", "denied"):
             reason = "has no member data" if status == "missing" else "is not writable for etcd's account"
-            problems.append(SettingProblem.of(settings.values["data-dir"], reason))
+            flaw = Flaw.NO_DATA if status == "missing" else None
+            problems.append(SettingProblem.of(settings.values["data-dir"], reason, flaw=flaw))
+        elif kind in ("open", "unit"):
+            of_data.append((status, text))
     is_verified = any(kind == "binary" for kind, _ in items) and all(
-        status != "hidden" for status, *_ in sections
+        status != "hidden"
+        for (kind, _), (status, *_) in zip(items, sections, strict=True)
+        if kind not in ("open", "unit")
     )
     settings = replace(settings, problems=tuple(problems), is_verified=is_verified, writable=writable)
-    return NodeConfig(settings, files, parse_pki(sections[-1][2]) if ca else None)
+    use = data_use.with_results(use, running, of_data) if running else use
+    return NodeConfig(settings, files, parse_pki(sections[-1][2]) if ca else None, use)
 
 
 def _observed(values: Mapping[str, str], declared: MemberSettings) -> MemberSettings:
@@ -147,6 +161,9 @@ def _observed(values: Mapping[str, str], declared: MemberSettings) -> MemberSett
         source = declared.values.get(name)
         where = source.where if source is not None and source.value == value else "running process"
         settings.append(Setting(name, value, where))
+    if FORCE_NEW_CLUSTER in declared.values and FORCE_NEW_CLUSTER not in values:
+        # The detection leaves it out, but a script or a container passes it again.
+        settings.append(declared.values[FORCE_NEW_CLUSTER])
     return resolve(settings, is_complete=False)
 
 

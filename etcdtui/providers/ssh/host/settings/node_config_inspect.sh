@@ -1,7 +1,7 @@
 # Checks what etcd's settings name: files, addresses and its binary.
 # Inputs: etcd's PID and working directory, which may be empty; then pairs of a kind and a value. The kinds
-#   are address, binary, data, mode, kubeadm and those of `tls_content`. Stdin has the flags for the binary,
-#   one on each line.
+#   are address, binary, data, mode, kubeadm, open, unit and those of `tls_content`. Stdin has the flags for
+#   the binary, one on each line.
 # Output: for each pair, a line "@ STATUS" and its public content.
 
 pid=$1 cwd=$2; shift 2
@@ -40,6 +40,8 @@ while [ $# -gt 1 ]; do
         elif ! own=$(PATH=$PATH:/sbin ip -o addr show to "$value" 2>/dev/null); then echo '@ hidden'
         elif [ -n "$own" ]; then echo '@ ok'; else echo '@ missing'; fi
         continue;;
+    open) open_files "$pid" "$value" </dev/null; continue;;
+    unit) unit_hooks "$value" </dev/null; continue;;
     kubeadm) echo '@ ok'; (kubeadm_files "$value") </dev/null; continue;;
     binary)
         if [ ! -e "$value" ]; then absent "$value"; continue; fi

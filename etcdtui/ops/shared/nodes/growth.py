@@ -1,0 +1,44 @@
+"""Keeps a plan from adding a member that an existing one would drop at its next start."""
+
+from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
+from etcdtui.model.settings.effective import forced_new_cluster
+from etcdtui.model.text import sanitize
+from etcdtui.model.unknown import Unknown, attempt
+from etcdtui.model.waivers import Risk
+from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.engine.answers import refusal_of
+from etcdtui.ops.engine.assurances import Stake
+from etcdtui.ops.engine.preconditions import Answers, Facts, optional
+from etcdtui.ops.engine.stakes import nodes_at_stake
+from etcdtui.tasks import parallel
+
+
+def check_growth(facts: Facts) -> Answers:
+    """Ask the members that stay. The pods of a StatefulSet share their settings, which a join checks."""
+    inspector = facts.provider.inspector
+    read_config = inspector.node_config
+    if read_config is None or inspector.needs_helper_pod or facts.is_diagnosis:
+        return
+    read = inspector.next_settings or (lambda name: read_config(name).settings)
+
+    names = _staying(facts)
+    answers = parallel("settings", lambda name: attempt(lambda: read(name)), names)
+    for name, settings in zip(names, answers, strict=True):
+        if isinstance(settings, Unknown):
+            yield optional(settings.about(f"whether {name} has {FORCE_NEW_CLUSTER}"))
+        elif forced := forced_new_cluster(settings):
+            text = (
+                f"{name} has {FORCE_NEW_CLUSTER} set, so its next start would drop all other members: "
+                f"remove the setting from {forced.where} first"
+            )
+            yield refusal_of(Risk.SPLIT_BY_START, sanitize(text, 500), subjects=[name])
+
+
+def _staying(facts: Facts) -> list[str]:
+    """Return the nodes that respond, and those on which the plan founds the cluster again."""
+    state = facts.state
+    joining = {step.node for step in facts.steps if step.has(Trait.JOINS)}
+    leaving = joining | set(nodes_at_stake(facts.steps, Stake.REMOVAL, state))
+    serving = [row.node.name for row, _ in state.answering if row.node and not row.node.unreachable]
+    founding = [step.node for step in facts.steps if step.has(Trait.FOUNDS) and step.node]
+    return [name for name in dict.fromkeys(founding or serving) if name not in leaving]
