@@ -136,6 +136,7 @@ from etcdtui.ops.shared.maintenance.checks import (
     check_revision_exists,
 )
 from etcdtui.ops.shared.nodes.comeback import check_comeback
+from etcdtui.ops.shared.nodes.growth import check_growth
 from etcdtui.ops.shared.nodes.proposed import show_proposals
 from etcdtui.ops.shared.nodes.remaining_steps import (
     check_election,
@@ -240,6 +241,7 @@ PRECONDITIONS = (
     Precondition("remembered-command", _START_PROCESS, check_secrets, Repeat.NEVER),
     Precondition("proposed-command", (StartNode,), show_proposals, Repeat.NEVER),
     Precondition("complete-leader", (StartNode,), check_election, Repeat.NEVER),
+    Precondition("one-cluster", (AddMember,), check_growth, Repeat.NEVER, is_slow=_always),
     Precondition("has-quorum", (AddMember, PromoteMember, RemoveMember), check_quorum_returns, Repeat.NEVER),
     Precondition(JoinIsCertain.check, (SetSize, ReplaceVolume), check_pods_join),
     Precondition(PodReturns.check, _ALL_STEPS, check_comeback, is_slow=_always),

@@ -21,6 +21,7 @@ class Code(StrEnum):
     OPERATION_OUTDATED = "operation-outdated", "unfinished operation", "advice: nothing is left half done"
     DISK_NOT_MOUNTED = "disk-not-mounted", "mounts", "also a symlink without a target"
     RUNNING_WITHOUT_MOUNT = "running-without-mount", "mounts", "it serves from the disk below"
+    DATA_LOST_AT_STOP = "data-lost-at-stop", "data in use"
     ALL_COPIES_LOST = "all-copies-lost", "data loss"
     ONE_COPY_LEFT = "one-copy-left", "data loss"
     NEWER_DATA_ELSEWHERE = "newer-data-elsewhere", "newer data"

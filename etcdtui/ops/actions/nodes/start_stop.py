@@ -40,7 +40,7 @@ from etcdtui.ops.shared.checks.quorum import lost_rows
 from etcdtui.ops.shared.nodes import pods
 from etcdtui.ops.shared.nodes.data_checks import awaits_kubelet, check_start, check_votes
 from etcdtui.ops.shared.nodes.own_etcd import require_own_etcd
-from etcdtui.ops.shared.nodes.read_ahead import reads_for_restart, reads_for_start
+from etcdtui.ops.shared.nodes.read_ahead import reads_for_restart, reads_for_start, reads_for_stop
 from etcdtui.ops.shared.nodes.steps import (
     REPLACE,
     Pair,
@@ -249,6 +249,7 @@ STOP_NODE = Action(
     examples=("stop n2 prod --dry-run", "stop n2 prod"),
     scope=Scope.NODE,
     plan=plan_stop_node,
+    read_ahead=reads_for_stop,
     reach=Reach.OWN_HOST | Reach.ONLY_SERVICES,
     reads_pod_ahead=True,
     takes_old_member=True,
@@ -386,6 +387,7 @@ KILL_NODE = Action(
     examples=("kill n2 prod",),
     scope=Scope.NODE,
     plan=plan_kill_node,
+    read_ahead=reads_for_stop,
     reach=Reach.OWN_HOST | Reach.ONLY_SERVICES,
     takes_old_member=True,
     sets_run_state=True,

@@ -46,11 +46,19 @@ def reads_for_start(provider: Provider, state: ClusterState, node: Node | None) 
     return settings | _on_each(state.nodes, "data", provider.inspector.inspect_data)
 
 
+def reads_for_stop(provider: Provider, state: ClusterState, node: Node | None) -> Reads | None:
+    ask = provider.inspector.comebacks
+    if node is None or not node.run_state.has_process or ask is None:
+        return None
+    return _on_each([node], "data in use", lambda name: ask([name], state))
+
+
 def reads_for_restart(provider: Provider, state: ClusterState, node: Node | None) -> Reads | None:
     if node is None or not node.run_state.has_process:
         return None
     settings = _on_each(state.nodes, "settings", provider.inspector.node_config)
-    return settings | _on_each([node], "data", provider.inspector.inspect_data)
+    data = _on_each([node], "data", provider.inspector.inspect_data)
+    return settings | data | (reads_for_stop(provider, state, node) or {})
 
 
 def reads_for_restore(provider: Provider, state: ClusterState, _node: Node | None) -> Reads | None:
