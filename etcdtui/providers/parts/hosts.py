@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
+from enum import Enum, auto
 from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 from etcdtui.etcd.api import EtcdWriter
@@ -14,6 +15,8 @@ from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.providers.setup.host_setup import HostSetup
 
 if TYPE_CHECKING:
+    from etcdtui.model.observed.mounts import MissingMount
+    from etcdtui.model.unknown import Unknown
     from etcdtui.providers.offline.data_dir import StoredData
     from etcdtui.providers.tools import Work
 
@@ -40,13 +43,39 @@ class Installation(Protocol):
         """
 
 
-class LaterRuns(NamedTuple):
-    """A host's traces of etcd runs that differ from its remembered command."""
+class Origin(Enum):
+    """The reason to believe that a node's data directory is the one in use."""
 
-    changed_settings: tuple[str, ...] = ()
-    """The URLs of the last start in its log that differ, as ``name=value``. Untrusted text."""
+    SERVICE = auto()
+    """An enabled unit, a container or a static pod has it."""
+    COMMAND = auto()
+    """It is in a command that etcdtui has seen running, or that the operator has given."""
+    SEARCH = auto()
+    """Only a search has found it."""
+    DISABLED_UNIT = auto()
+
+
+class LastUse(NamedTuple):
+    """The signs on a host that a member has run on other data than its node has. All text is untrusted."""
+
+    origin: Origin = Origin.SERVICE
+    own: StoredData | None = None
+    """The node's data. None if it was not read."""
     other_data: tuple[StoredData, ...] = ()
-    """The other data directories that were written later. They may belong to any cluster."""
+    """The member's other data directories, and those of any cluster that were written later."""
+    later_run: str = ""
+    """Describes the trace of a later run whose data is gone or damaged."""
+    own_mounts: tuple[MissingMount, ...] = ()
+    """The missing mounts above the node's data."""
+    missing_disks: tuple[MissingMount, ...] = ()
+    """All disks that should have been mounted at boot, and could hold data."""
+    cut: str = ""
+    """The reason why the search ended early."""
+    lacks_root: bool = False
+    unread: Unknown | None = None
+    """The error that has prevented the search."""
+    takes_other_data: bool = False
+    """Whether `HostAccess.locate` accepts another directory."""
 
 
 class Proposal(NamedTuple):
@@ -58,10 +87,6 @@ class Proposal(NamedTuple):
     warnings: tuple[str, ...]
     account: str
     """The account that runs it, for display; empty if that is the login."""
-    may_be_backup: str
-    """Its data directory, if nothing shows that etcd has last used it."""
-    unsearched: str
-    """The reason why the search may have missed newer data; empty if the operator has chosen the data."""
     host_settings: Mapping[str, Mapping[str, object]]
     """The entry with which a profile would start it."""
 
@@ -125,8 +150,18 @@ class HostAccess(Protocol):
         May block. Raises ProviderError if their state is unknown.
         """
 
-    def later_runs(self, node: str) -> LaterRuns:
-        """Search the log and the disks of a node that has `Node.remembered_at`. Raises ProviderError."""
+    def changed_settings(self, node: str) -> tuple[str, ...]:
+        """Return the URLs of a later start in the log that a remembered command lacks, as ``name=value``.
+
+        Raises ProviderError.
+        """
+
+    def last_use(self, node: str, *, is_thorough: bool) -> LastUse:
+        """Look for signs that a node's member has run on other data. A failed read is part of the result.
+
+        Args:
+            is_thorough: whether to read the mounts, and to search all disks, which takes seconds.
+        """
 
     def missing_secrets(self, node: str) -> tuple[str, ...]:
         """Return the flags and variables that a remembered command lacks. Does not contact the host."""

@@ -23,7 +23,7 @@ from etcdtui.model.state.dependents import Dependent
 from etcdtui.model.state.unfinished import OperationRecord
 from etcdtui.providers.capabilities import NewNode, Release
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.parts.hosts import Installation, LaterRuns, Proposal
+from etcdtui.providers.parts.hosts import Installation, LastUse, Proposal
 from etcdtui.providers.settings.node_files import FileEdit
 from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.tasks import parallel
@@ -59,7 +59,7 @@ lazy from etcdtui.providers.ssh.host.releases.versions import (
 )
 lazy from etcdtui.providers.ssh.host.required_tools import missing_tools
 lazy from etcdtui.providers.ssh.host.service.kubelet import require_working
-lazy from etcdtui.providers.ssh.host.service.later_runs import read_traces
+lazy from etcdtui.providers.ssh.host.service.later_runs import changed_urls
 lazy from etcdtui.providers.ssh.host.settings import reconfigure
 lazy from etcdtui.providers.ssh.host.settings.addresses import host_addresses
 lazy from etcdtui.providers.ssh.host.settings.node_config import read_config, read_launch, read_next_settings
@@ -71,6 +71,7 @@ lazy from etcdtui.providers.ssh.host_setup import Setup
 lazy from etcdtui.providers.ssh.leftovers import find_on_hosts, remove_on_host, run_on
 lazy from etcdtui.providers.ssh.peers import require_hosts, shared_api_endpoint
 lazy from etcdtui.providers.ssh.stopped.given import locate
+lazy from etcdtui.providers.ssh.stopped.last_use import read_last_use
 lazy from etcdtui.providers.ssh.stopped.replacing import locate_replaced
 lazy from etcdtui.providers.ssh.stopped.saving import plan_save_command, proposal_of
 lazy from etcdtui.providers.ssh.this_host import require_root
@@ -376,8 +377,11 @@ class SshHostAccess(_Part):
     def plan_start_dependencies(self, node: str) -> Operation | None:
         return self._host(node).service.plan_start_dependencies()
 
-    def later_runs(self, node: str) -> LaterRuns:
-        return read_traces(self._host(node))
+    def changed_settings(self, node: str) -> tuple[str, ...]:
+        return changed_urls(self._host(node))
+
+    def last_use(self, node: str, *, is_thorough: bool) -> LastUse:
+        return read_last_use(self._host(node), is_thorough=is_thorough)
 
     def missing_secrets(self, node: str) -> tuple[str, ...]:
         return self._host(node).etcd.left_out

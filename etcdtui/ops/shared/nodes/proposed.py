@@ -5,11 +5,9 @@ from collections.abc import Iterable
 
 from etcdtui.config.writer import as_yaml
 from etcdtui.errors import GuardRefused
-from etcdtui.model.notes import Topic, effect, harm, warning
+from etcdtui.model.notes import effect, warning
 from etcdtui.model.redaction import without_secrets
 from etcdtui.model.text import name_list, sanitize
-from etcdtui.model.waivers import Risk
-from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.preconditions import Answers, Facts
@@ -37,19 +35,6 @@ def show_proposals(facts: Facts) -> Answers:
             title += f"; edit it with {Option('command', command='start')}"
         yield effect(f"{title}:", lines=[without_secrets(shlex.join(proposal.argv))])
         yield from (warning(f"{node}: {text}") for text in proposal.warnings)
-
-    # A leader has all writes, and a restore gives them up anyway.
-    if facts.state.leader_id is not None or facts.plan.has(Trait.REPLACES_DATA):
-        return
-    for node, proposal in by_node.items():
-        if proposal.unsearched:
-            text = f"{node} may have newer data elsewhere ({proposal.unsearched})"
-            choice = Option("data_dir", command="start")
-            yield harm(Risk.DATA_LOSS, f"{text}: search with a higher --timeout, or choose with {choice}")
-    doubtful = {node: proposal.may_be_backup for node, proposal in by_node.items() if proposal.may_be_backup}
-    if doubtful:
-        paths = name_list(dict.fromkeys(doubtful.values()))
-        yield warning(f"possible, if the data that was found is only a backup: {paths}", topic=Topic.LOSS)
 
 
 def refuse_unreviewed(provider: Provider, plan: Plan) -> None:

@@ -4,29 +4,24 @@ import time
 from functools import partial
 
 from etcdtui.model.cluster import Node
-from etcdtui.model.notes import Note, Topic, effect
+from etcdtui.model.notes import Topic, effect
 from etcdtui.model.text import duration, name_list, sanitize
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.nodes import StartNode
-from etcdtui.ops.arguments.recovery import RestoreNode
-from etcdtui.ops.engine.answers import Answer, Lift, Refusal
-from etcdtui.ops.engine.node_data import stored_data
-from etcdtui.ops.engine.preconditions import Answers, Facts, optional, required
-from etcdtui.ops.shared.copies.logs import has_same_log
-from etcdtui.ops.shared.nodes.proposed import proposals
-from etcdtui.providers.offline.data_dir import StoredData
-from etcdtui.providers.parts.hosts import LaterRuns
+from etcdtui.ops.engine.answers import Lift, Refusal
+from etcdtui.ops.engine.preconditions import Answers, Facts, optional
+from etcdtui.ops.shared.nodes.last_use import check_last_use, gets_other_data
 from etcdtui.suggestions import Option
 from etcdtui.tasks import parallel
 
 
 def check_remembered_commands(facts: Facts) -> Answers:
     """Give the age of each remembered command, and refuse if its host shows a later run that differs."""
-    plan = facts.plan
+    yield from check_last_use(facts)
+
     hosts = facts.provider.host_access
-    gets_other_data = plan.has(Trait.JOINS) or any(step.is_a(RestoreNode) for step in plan.steps)
-    if hosts is None or gets_other_data or (plan.mode.continues and plan.is_mid_rebuild):
+    if hosts is None or gets_other_data(facts.plan):
         return
 
     started = {step.node for step in facts.steps if step.is_a(StartNode)}
@@ -38,12 +33,16 @@ def check_remembered_commands(facts: Facts) -> Answers:
     for age, names in by_age.items():
         yield effect(f"remembered command of {name_list(names)}: last seen running {age}", topic=Topic.AGE)
 
-    traces = parallel("traces", lambda node: attempt(partial(hosts.later_runs, node.name)), nodes)
-    for node, found in zip(nodes, traces, strict=True):
-        if isinstance(found, Unknown):
-            yield _unsearched(facts, node, found)
-        else:
-            yield from _contradictions(facts, node, found)
+    logged = parallel("traces", lambda node: attempt(partial(hosts.changed_settings, node.name)), nodes)
+    for node, changed in zip(nodes, logged, strict=True):
+        if isinstance(changed, Unknown):
+            yield optional(changed.about(f"whether {node.name} last ran with other settings"))
+        elif changed:
+            command = "command" if hosts.proposal(node.name) else "remembered command"
+            text = f"{node.name} last ran with {changed[0]}, unlike its {command}"
+            option = Option("command", command="start")
+            advice = f"give its last command with {option}, or set `command` in the profile"
+            yield Refusal(f"{text}: {advice}", Lift.WAIVER, subjects=(node.name,))
 
 
 def check_secrets(facts: Facts) -> Answers:
@@ -67,43 +66,3 @@ def _age(node: Node) -> str:
     # Nodes that were seen together get one sentence.
     minutes = (time.time() - node.remembered_at) // 60
     return f"{duration(60 * minutes).removesuffix('00s')} ago" if minutes > 0 else "under a minute ago"
-
-
-def _unsearched(facts: Facts, node: Node, why: Unknown) -> Answer | Note:
-    unknown = why.about(f"whether {node.name} has newer data than its remembered command uses")
-    # A leader has all writes, and sends them to a member that starts on older data.
-    is_safe = facts.state.leader_id is not None and not why.has_failed
-    return optional(unknown) if is_safe else required(unknown, Lift.DATA_LOSS)
-
-
-def _contradictions(facts: Facts, node: Node, found: LaterRuns) -> Answers:
-    is_found = node.name in proposals(facts.provider, facts.steps)
-    command = "command" if is_found else "remembered command"
-    advice = (
-        f"give its last command with {Option('command', command='start')}, or set `command` in the profile"
-    )
-
-    own = stored_data(facts.provider, node.name) if found.other_data else StoredData(node.data_dir)
-    if isinstance(own, Unknown):
-        yield _unsearched(facts, node, own)
-    elif newer := [other for other in found.other_data if _is_newer(other, own, node)]:
-        text = f"{node.name} has newer data in {newer[0].path} than its {command} uses ({own.path})"
-        other = Option("data_dir", command="start")
-        reason = f"{text}: {f'choose it with {other}' if is_found else advice}"
-        yield Refusal(reason, Lift.DATA_LOSS, subjects=(node.name,))
-        return
-
-    if found.changed_settings:
-        text = f"{node.name} last ran with {found.changed_settings[0]}, unlike its {command}"
-        yield Refusal(f"{text}: {advice}", Lift.WAIVER, subjects=(node.name,))
-
-
-def _is_newer(other: StoredData, own: StoredData, node: Node) -> bool:
-    """Return whether a directory is this member's, and neither a backup nor a restore that never ran."""
-    is_same_member = (other.cluster_id, other.member_id) == (own.cluster_id, own.member_id)
-    has_its_url = not set(node.peer_urls).isdisjoint(dict(other.peers).get(other.member_id, ()))
-    if is_same_member and has_same_log(other, own):
-        return other.progress > own.progress
-    # No leader exists in term 1.
-    has_served = other.has_writes and other.raft_term > 1
-    return (is_same_member or has_its_url) and has_served and other.modified > own.modified

@@ -1,7 +1,7 @@
 """Picks a member's data directories from the traces on a host. Only the IDs in a WAL show whose they are."""
 
 import posixpath
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from etcdtui.model.cluster import Member
@@ -48,19 +48,12 @@ class FoundCopy(NamedTuple):
 
 
 def find_copies(host: Host, traces: Traces, wanted: Wanted, only: Collection[str] = ()) -> list[FoundCopy]:
-    """Return the copies of the wanted members, the last written first. Raises ProviderError.
+    """Return at most `MAX_COPIES` copies of the wanted members, the last written first. Raises ProviderError.
 
     Args:
         only: the real paths of the data directories to consider. Empty for all.
     """
-    wals = [wal for wal in traces.wals.values() if wanted.includes(wal)]
-    pairs = [
-        (path, wal)
-        for wal in wals
-        for path in _data_directories(wal, traces)
-        if (path in only if only else not is_ours(path))
-    ]
-    pairs = pairs[:MAX_COPIES]
+    pairs = directories_of(traces, filter(wanted.includes, traces.wals.values()), only)[:MAX_COPIES]
     contents = parallel("copies", lambda pair: _read(host, *pair), pairs, limit=3)
 
     # A damaged copy has no member list, but must not be overlooked beside an intact backup.
@@ -75,6 +68,33 @@ def find_copies(host: Host, traces: Traces, wanted: Wanted, only: Collection[str
             own = members[wal.member_id] if wanted.members else stored.own_member
             copies.append(FoundCopy(path, wal, stored, own or members[wal.member_id]))
     return sorted(copies, key=lambda copy: copy.stored.data.modified, reverse=True)
+
+
+def directories_of(traces: Traces, wals: Iterable[Wal], only: Collection[str] = ()) -> list[tuple[str, Wal]]:
+    """Pair WALs with data directories. Those that a file or a unit names go first, then the last written."""
+    pairs = [
+        (path, wal)
+        for wal in wals
+        for path in _data_directories(wal, traces)
+        if (path in only if only else not is_ours(path))
+    ]
+    named = set(traces.real_paths.values())
+    return sorted(pairs, key=lambda pair: (pair[0] in named, pair[1].written), reverse=True)
+
+
+def count_unread(traces: Traces, wanted: Wanted) -> int:
+    """Return the number of directories that `find_copies` leaves out."""
+    return max(0, len(directories_of(traces, filter(wanted.includes, traces.wals.values()))) - MAX_COPIES)
+
+
+def is_ahead(copy: FoundCopy, other: FoundCopy) -> bool:
+    """Return whether the other copy is only an earlier state of this one."""
+    data, earlier = copy.stored.data, other.stored.data
+    is_same_member = (data.cluster_id, data.member_id) == (earlier.cluster_id, earlier.member_id)
+    # A purged log no longer shows its start, and force-new-cluster removes the other members.
+    is_same_log = data.start.founded in (0, earlier.start.founded) and data.removed == earlier.removed
+    is_longer = data.progress > earlier.progress and data.raft_index > earlier.raft_index
+    return is_same_member and is_same_log and is_longer
 
 
 def _data_directories(wal: Wal, traces: Traces) -> list[str]:

@@ -10,6 +10,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import Member
 from etcdtui.model.state.advertised import is_loopback, parse_ip
+from etcdtui.model.text import plural
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, Found, ServiceManager
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
@@ -18,7 +19,7 @@ from etcdtui.providers.ssh.host.join.provisioning import adapted_settings, subst
 from etcdtui.providers.ssh.host.settings.addresses import host_addresses
 from etcdtui.providers.ssh.host.tls.neighbors import neighbor_host
 from etcdtui.providers.ssh.naming import addresses_of
-from etcdtui.providers.ssh.stopped.copies import FoundCopy, Wanted, find_copies
+from etcdtui.providers.ssh.stopped.copies import FoundCopy, Wanted, count_unread, find_copies, is_ahead
 from etcdtui.providers.ssh.stopped.drafts import StartDraft, other_directory, own_drafts, sibling_draft
 from etcdtui.providers.ssh.stopped.proposal import ProposalFacts, propose, without_command
 from etcdtui.providers.ssh.stopped.traces import Traces, search, search_deeper
@@ -233,18 +234,27 @@ class Examination:
             # Somebody has set up that unit for its data, so the other copies are backups.
             return DetectedService(ServiceManager.SYSTEMD, in_use[0].unit)
 
-        if len(copies) > 1:
+        # The real data may be missing beside its backups, so being the newest copy is not enough.
+        placed = next((other for other in copies if other.path == found.place), None)
+        if placed and all(is_ahead(placed, other) for other in copies if other is not placed):
+            copy = placed
+            found = replace(found, member=copy.member, stored=copy.stored)
+        elif len(copies) > 1:
             listed = "; ".join(other.sentence() for other in copies)
+            if unread := count_unread(traces, self._wanted):
+                listed = f"{plural(unread, 'older one')} not listed; {listed}"
             is_one_cluster = len({other.wal.cluster_id for other in copies}) == 1
             problem = "its data is in several places" if is_one_cluster else "it has data of several clusters"
             return _undecided(copy, found, f"{problem}: {listed}")
         if not is_chosen and (other := other_directory(copy, traces)):
             return _undecided(copy, found, f"{other}, but its only data is in {copy.sentence()}")
 
-        found = replace(found, warnings=tuple(self._warnings()), unsearched=traces.incomplete)
+        found = replace(found, warnings=tuple(self._warnings(traces)))
         return propose(self._host, copy, found, self._surroundings(copy, traces))
 
-    def _warnings(self) -> Iterator[str]:
+    def _warnings(self, traces: Traces) -> Iterator[str]:
+        if traces.skipped_files:
+            yield f"of the logs and configuration files, the {len(traces.skipped_files)} oldest were not read"
         for sibling in self._siblings:
             if unit := sibling.etcd.unit:
                 yield f"unlike {unit} on {sibling.name}, this process will not return after a crash or reboot"

@@ -14,7 +14,7 @@ from etcdtui.model.settings.effective import read_settings
 from etcdtui.model.settings.secret_values import is_credential
 from etcdtui.model.text import sanitize
 from etcdtui.providers.offline.data_dir import stored_ids
-from etcdtui.providers.ssh.host.detect.detection import Found, ServiceManager
+from etcdtui.providers.ssh.host.detect.detection import Found, ServiceManager, is_configured
 from etcdtui.providers.ssh.host.detect.shell_command import is_server
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.stopped.copies import Wanted, files_at
@@ -147,11 +147,26 @@ def _unserved(settings: Mapping[str, str], found: Found) -> list[str]:
     return [f"the command does not listen for {url}" for url in unserved_urls(settings, found.member)]
 
 
+def takes_other_data(host: EtcdHost) -> bool:
+    """Return whether the operator may name the data. An enabled unit would return to its own at boot."""
+    etcd = host.etcd
+    if host.configured.command:
+        return False
+    is_replaceable = has_disabled_unit(host) and not is_configured(host.configured)
+    return host.is_vacant or (etcd.is_plain and (etcd.manager is ServiceManager.PROCESS or is_replaceable))
+
+
+def has_disabled_unit(host: EtcdHost) -> bool:
+    probe = host.detection.probe
+    state = probe.unit.get("UnitFileState") if probe and host.etcd.unit else None
+    return state in ("disabled", "masked")
+
+
 def _require_manual(host: EtcdHost) -> None:
     etcd = host.etcd
     if host.configured.command:
         raise UsageError(f"{host.name}: its command is set in the profile", "change it there")
-    if not host.is_vacant and (etcd.manager is not ServiceManager.PROCESS or etcd.contained or etcd.server):
+    if not takes_other_data(host):
         raise UsageError(f"{host.name}: its etcd is not started manually, but is a {etcd.manager}")
     host.require_stopped("started")
 

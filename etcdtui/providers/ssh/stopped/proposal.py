@@ -66,7 +66,7 @@ def propose(host: Host, copy: FoundCopy, found: Found, around: ProposalFacts) ->
     files, binaries = _check(host, copy.wal.owner, paths, [*named, *others[:_MAX_BINARIES], "etcd"])
 
     log_file = host.configured.log_file or _writable_log([files[path] for path in logs], copy.wal.owner)
-    found = replace(found, has_log=bool(log_file), is_last_used=bool(own))
+    found = replace(found, has_log=bool(log_file))
     service = without_command(copy, found)
     service = replace(service, log_file=log_file or spare_log(service))
 

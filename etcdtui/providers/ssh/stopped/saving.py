@@ -17,10 +17,7 @@ def proposal_of(host: Host, profile: SshProfile) -> Proposal | None:
         return None
     entry = {_entry_name(host, profile): _keys(host)}
     account = {host.shell.uid: "", 0: "root"}.get(etcd.uid, f"UID {etcd.uid}")
-    is_doubtful = not (found.is_last_used or found.is_chosen)
-    backup = etcd.data_dir if is_doubtful else ""
-    unsearched = "" if found.is_chosen else found.unsearched
-    return Proposal(etcd.argv, found.source, found.warnings, account, backup, unsearched, entry)
+    return Proposal(etcd.argv, found.source, found.warnings, account, entry)
 
 
 def plan_save_command(host: Host, profile: SshProfile) -> Operation:

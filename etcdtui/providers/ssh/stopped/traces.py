@@ -26,7 +26,7 @@ from etcdtui.providers.ssh.host.host import Host
 TIME_LIMIT = 5
 """Seconds for the usual places, and again for the deeper search. A longer request timeout extends them."""
 MAX_FILES = 40
-"""The number of logs and configuration files read in each round."""
+"""The number of logs and configuration files read in each round. Those in /etc and the newest go first."""
 _ROUNDS = 3
 """A log names a configuration file, and that file names the data directory."""
 _TIMEOUT = 20.0
@@ -49,6 +49,8 @@ class Wal(NamedTuple):
     owner: int
     cluster_id: int
     member_id: int
+    written: int = 0
+    """The Unix time of the last write, by the host's clock."""
 
 
 class TracedLaunch(NamedTuple):
@@ -82,7 +84,11 @@ class Traces:
     unread: list[str] = field(default_factory=list)
     """The errors of the places that could not be read. Untrusted text."""
     incomplete: str = ""
-    """The reason why some of the usual places were left out."""
+    """The reason why some places were left out."""
+    skipped_files: set[str] = field(default_factory=set)
+    """The logs and configuration files beyond `MAX_FILES`."""
+    since: int = 0
+    """Logs and configuration files that were last written before this Unix time are not read."""
 
     def real(self, path: str) -> str:
         return self.real_paths.get(path, path)
@@ -92,9 +98,9 @@ class Traces:
         return read_settings(launch.argv, launch.env, lambda path: self.texts.get(path, ""), cwd)
 
 
-def search(host: Host, likely: Iterable[str]) -> Traces:
+def search(host: Host, likely: Iterable[str], since: int = 0) -> Traces:
     """Search these paths and the usual places. Never prompts. Raises ProviderError."""
-    traces = Traces()
+    traces = Traces(since=since)
     _search(host, traces, "usual", likely)
     return traces
 
@@ -105,13 +111,15 @@ def search_deeper(host: Host, traces: Traces) -> None:
 
 
 def _search(host: Host, traces: Traces, reach: str, likely: Iterable[str]) -> None:
-    limit = str(round(TIME_LIMIT * host.connection.time_factor))
+    limit = round(TIME_LIMIT * host.connection.time_factor)
     for _ in range(_ROUNDS):
         paths = [path for path in dict.fromkeys(likely) if path.startswith("/") and path not in traces.asked]
         if not paths and reach == "named":
             return
 
-        result = host.shell.run_privileged(script(_SEARCH, reach, limit, *paths), timeout=_TIMEOUT)
+        result = host.shell.run_privileged(
+            script(_SEARCH, reach, str(limit), *paths), timeout=_TIMEOUT + limit
+        )
         files = parse_listing(checked(result, host.name).text, traces)
         _read_files(host, files, traces)
 
@@ -122,17 +130,19 @@ def _search(host: Host, traces: Traces, reach: str, likely: Iterable[str]) -> No
 
 def parse_listing(text: str, traces: Traces) -> list[str]:
     """Add the output of the search to `traces`, and return the files that are still to be read."""
-    files = []
+    files: dict[str, int] = {}
     for line in text.split("\n"):
         kind, _, rest = line.partition(" ")
         if kind == "wal":
             _add_wal(rest, traces)
         elif kind == "db" and rest not in traces.databases:
             traces.databases.append(rest)
-        elif kind == "file" and posixpath.basename(rest) == "etcd" and not rest.startswith("/etc/"):
-            traces.binaries.append(rest)
-        elif kind == "file" and rest not in traces.texts:
-            files.append(rest)
+        elif kind == "file":
+            written, _, path = rest.partition(" ")
+            if posixpath.basename(path) == "etcd" and not path.startswith("/etc/"):
+                traces.binaries.append(path)
+            elif path not in traces.texts:
+                files[path] = int(written) if written.isdecimal() else traces.since
         elif kind == "real":
             named, _, real = rest.partition("\t")
             traces.real_paths[named] = real
@@ -140,12 +150,16 @@ def parse_listing(text: str, traces: Traces) -> list[str]:
             traces.unread.append(rest)
         elif kind == "incomplete":
             traces.incomplete = rest
-    return list(dict.fromkeys(files))[:MAX_FILES]
+
+    recent = [path for path, written in files.items() if written >= traces.since]
+    recent.sort(key=lambda path: (not path.startswith("/etc/"), -files[path]))
+    traces.skipped_files = (traces.skipped_files | set(recent)) - set(recent[:MAX_FILES])
+    return recent[:MAX_FILES]
 
 
 def _add_wal(line: str, traces: Traces) -> None:
     with suppress(TypeError, *DAMAGED):
-        owner, inode, start, path = line.split(" ", 3)
+        owner, inode, written, start, path = line.split(" ", 4)
         if start == "-":
             traces.unread.append(f"{path} cannot be read")
             return
@@ -153,7 +167,7 @@ def _add_wal(line: str, traces: Traces) -> None:
         content = base64.b64decode(start).ljust(BLOCK, b"\0")
         cluster_id, member_id = read_ids(File(lambda parts: [content for _ in parts], path, BLOCK))
         if member_id and all(wal.path != path for wal in traces.wals.values()):
-            traces.wals.setdefault(inode, Wal(path, int(owner), cluster_id, member_id))
+            traces.wals.setdefault(inode, Wal(path, int(owner), cluster_id, member_id, int(written)))
 
 
 def _read_files(host: Host, paths: Sequence[str], traces: Traces) -> None:

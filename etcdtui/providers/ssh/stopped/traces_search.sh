@@ -1,7 +1,7 @@
 # Lists what a stopped etcd may have left on a host. It reads only the beginning of WAL files.
 # Inputs: the reach ("named", "usual" or "deep"), its time limit in seconds, then the named files and directories.
-# Output: lines of "wal UID INODE HEAD DIRECTORY", "db DATA_DIR", "file PATH", "real PATH<tab>REAL_PATH",
-#   "unread ERROR" and "incomplete REASON".
+# Output: lines of "wal UID INODE MTIME HEAD DIRECTORY", "db DATA_DIR", "file MTIME PATH",
+#   "real PATH<tab>REAL_PATH", "unread ERROR" and "incomplete REASON".
 
 reach=$1 limit=$2; shift 2
 
@@ -20,8 +20,9 @@ report() {
             [ "${path%/*}" != "$previous" ] || continue
             previous=${path%/*}
             start=$(head -c 128 -- "$path" 2>/dev/null | base64 | tr -d '\n')
-            printf 'wal %s %s %s\n' "$(stat -c '%u %d:%i' -- "$path")" "${start:--}" "$previous";;
-        *) printf 'file %s\n' "$path";;
+            for last in "$previous"/*.wal; do :; done
+            printf 'wal %s %s %s\n' "$(stat -c '%u %d:%i %Y' -- "$last")" "${start:--}" "$previous";;
+        *) printf 'file %s %s\n' "$(stat -L -c %Y -- "$path")" "$path";;
         esac
     done
 }

@@ -9,7 +9,7 @@ from etcdtui.model.observed.mounts import MissingMount
 from etcdtui.model.settings.arguments import of_argv
 from etcdtui.model.settings.effective import resolve
 from etcdtui.providers.offline.data_dir import DataDamaged, StoredData
-from etcdtui.providers.parts.hosts import HostAccess
+from etcdtui.providers.parts.hosts import HostAccess, LastUse
 from etcdtui.providers.settings.node_config import NodeConfig
 from tests.ops.random_worlds import peer
 from tests.ops.worlds import CLUSTER, ManagingProvider, PlanningProvider, shown, simple, stubs
@@ -69,6 +69,9 @@ class Hosts(Disks, ManagingProvider, stubs(HostAccess)):
     def node_storage(self, node):
         mounts = (MissingMount("/disk", "/etc/fstab", "mount /disk"),) * (node in self.unmounted)
         return SimpleNamespace(missing=lambda: mounts)
+
+    def last_use(self, node, *, is_thorough):
+        return LastUse(own=self.held[node])
 
     def plan_restart(self, node):
         return shown("restart") if node in self.static_pods else None

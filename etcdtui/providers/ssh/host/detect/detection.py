@@ -106,10 +106,6 @@ class Found:
     warnings: tuple[str, ...] = ()
     missing: str = ""
     """The reason why no command can be proposed. Untrusted text."""
-    is_last_used: bool = False
-    """Whether a log or a configuration on the host names the directory. Otherwise it may be a backup."""
-    unsearched: str = ""
-    """The reason why the search may have missed other copies. Untrusted text."""
     has_log: bool = False
     """Whether its log was found. Otherwise `log_file` is only where the next start will write."""
     is_chosen: bool = False

@@ -31,6 +31,12 @@ _TABLES = Script(
 # `readlink -f` fails if a link's target is on the missing disk, and BusyBox has no `readlink -m`.
 _RESOLVE = Script(script_file(__name__, "mounts_resolve.sh"), needs="readlink stat")
 _ON_DEMAND = frozenset({"noauto", "x-systemd.automount"})
+_NO_DATA_DISK = re.compile(
+    r"iso9660|udf|vfat|exfat|msdos|ntfs.*|squashfs|tmpfs|ramfs|proc|sysfs|dev.*|cgroup2?|(usb|debug|hugetlb)fs"
+    r"|nfs.*|cifs|smb.*|fuse.*|davfs|vboxsf"
+)
+"""Removable media, the kernel's own file systems, and network shares, which usually have only backups."""
+_SYSTEM_PLACES = ("/boot", "/efi", "/dev", "/proc", "/sys", "/run", "/snap")
 _Run = Callable[[Sequence[str]], str]
 
 
@@ -44,6 +50,8 @@ class Declared(NamedTuple):
     """Whether it is mounted at boot."""
     bound_from: str = ""
     """The source directory of a bind mount."""
+    is_data_disk: bool = True
+    """Whether somebody might have moved etcd's data there."""
 
 
 class _Path(NamedTuple):
@@ -68,6 +76,12 @@ def host_storage(host: Host) -> NodeStorage:
     return storage
 
 
+def missing_mounts(host: Host) -> tuple[tuple[MissingMount, ...], tuple[MissingMount, ...]]:
+    """Return the missing mounts above the member's data, and those of all data disks."""
+    storage, disks = read_mounts(_runner(host), host.etcd.data_dir, host.etcd.wal_dir, host.etcd.unit)
+    return storage.missing(), disks
+
+
 def require_mounted(host: Host, data_dir: str, wal_dir: str = "") -> None:
     """Raise GuardRefused if a later mount would hide the data that is written to these directories."""
     if missing := read_storage(_runner(host), data_dir, wal_dir, host.etcd.unit).missing():
@@ -82,8 +96,15 @@ def read_storage(
     run: _Run, data_dir: str, wal_dir: str = "", unit: str = "", others: Sequence[str] = ()
 ) -> NodeStorage:
     """Return the missing mounts below which these directories lie. `run` returns a command's output."""
+    return read_mounts(run, data_dir, wal_dir, unit, others)[0]
+
+
+def read_mounts(
+    run: _Run, data_dir: str, wal_dir: str = "", unit: str = "", others: Sequence[str] = ()
+) -> tuple[NodeStorage, tuple[MissingMount, ...]]:
+    """Like `read_storage`, and also return all data disks that should have been mounted at boot."""
     if not data_dir.startswith("/"):
-        return NodeStorage()
+        return NodeStorage(), ()
     wal = wal_dir if wal_dir.startswith("/") else f"{data_dir}/member/wal"
     database = f"{data_dir}/member/snap/db"
     output = run(script(_TABLES, FSTAB, unit, wal, database, *UNIT_DIRECTORIES))
@@ -102,7 +123,7 @@ def read_storage(
     # A path that is mounted needs no lookup, which could hang on a network file system.
     suspects = [mount for mount in declared if mount.bound_from or mount.point not in mounted]
     if not suspects:
-        return storage
+        return storage, ()
     needed = " ".join(values("needs")).split()
     named = (path for mount in suspects for path in (mount.point, mount.bound_from) if path)
     paths = list(dict.fromkeys((database, wal, *others, *named)))
@@ -116,7 +137,10 @@ def read_storage(
         )
         for mount in suspects
     ]
-    return storage._replace(mounts=tuple(_missing([database, wal, *others], suspects, mounted, resolved)))
+    own = tuple(_missing([database, wal, *others], suspects, mounted, resolved))
+    points = [mount.point for mount in suspects if mount.is_automatic and mount.is_data_disk]
+    disks = tuple(mount for mount in _missing(points, suspects, mounted, resolved) if mount.is_required)
+    return storage._replace(mounts=own), disks
 
 
 def _missing(
@@ -175,7 +199,16 @@ def parse_fstab(lines: Iterable[str]) -> Iterator[Declared]:
         source, place, kind, options, *_ = (*map(_unescape, re.findall(r"[^ \t\r]+", line)), "", "", "", "")
         if (point := _mount_point(place)) and not source.startswith("#") and kind not in ("swap", "ignore"):
             is_automatic = _ON_DEMAND.isdisjoint(options.split(","))
-            yield Declared(point, FSTAB, f"mount {shlex.quote(point)}", is_automatic, _bound(source, options))
+            command = f"mount {shlex.quote(point)}"
+            is_disk = _is_data_disk(point, kind, options)
+            yield Declared(point, FSTAB, command, is_automatic, _bound(source, options), is_disk)
+
+
+def _is_data_disk(point: str, kind: str, options: str) -> bool:
+    is_system = any(_is_below(point, place) for place in _SYSTEM_PLACES)
+    # These options let any user mount a removable medium.
+    is_for_reading_or_users = not {"ro", "user", "users"}.isdisjoint(options.split(","))
+    return not (is_system or is_for_reading_or_users or any(map(_NO_DATA_DISK.fullmatch, kind.split(","))))
 
 
 def _bound(source: str, options: str) -> str:
@@ -196,5 +229,7 @@ def _units(lines: Iterable[tuple[str, str]], enabled: Sequence[str]) -> Iterator
         settings = files[file]
         command = f"systemctl start {shlex.quote(name)}"
         if point := _mount_point(settings.get("Where", "")):
-            source = _bound(settings.get("What", ""), settings.get("Options", ""))
-            yield Declared(point, file, command, name in enabled, source)
+            options = settings.get("Options", "")
+            source = _bound(settings.get("What", ""), options)
+            is_disk = _is_data_disk(point, settings.get("Type", ""), options)
+            yield Declared(point, file, command, name in enabled, source, is_disk)

@@ -2,16 +2,15 @@
 
 import posixpath
 
-from etcdtui.debug_log import suppress
 from etcdtui.etcd.starts import RELEVANT_LINES, read_starts
 from etcdtui.model.leftovers import Area, kind_of_name
 from etcdtui.model.observed.evidence import Start
 from etcdtui.model.settings.arguments import parse_flags
-from etcdtui.providers.offline.data_dir import DataDamaged, ShellFiles, StoredData, inspect
-from etcdtui.providers.parts.hosts import LaterRuns
 from etcdtui.providers.script import Script, script, script_file
+from etcdtui.providers.ssh.connection.commands.shell import checked
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.service.process_log import log_command
+from etcdtui.providers.ssh.host.shared_reads import read_shared
 
 _TIMEOUT = 30.0
 _SEARCHED_LINES = 200_000
@@ -20,18 +19,30 @@ _NEWER = Script(script_file(__name__, "later_runs.sh"))
 _URLS = ("listen-client-urls", "listen-peer-urls", "advertise-client-urls", "initial-advertise-peer-urls")
 
 
-def read_traces(host: EtcdHost) -> LaterRuns:
-    """Raises ProviderError."""
-    detected = host.etcd
-    start = _last_start(host)
-    logged = start.settings.get("data-dir", "")
-    argv = script(_NEWER, detected.data_dir, logged and posixpath.join(detected.cwd or "/", logged))
-    directories = dict.fromkeys(host.files.run(argv, timeout=_TIMEOUT).text.splitlines())
-    if detected.found is not None:
-        directories |= dict.fromkeys(path for path in detected.found.directories if path != detected.data_dir)
+def changed_urls(host: EtcdHost) -> tuple[str, ...]:
+    """See `HostAccess.changed_settings`.
 
-    others = (_inspect(host, path) for path in directories if not is_ours(path))
-    return LaterRuns(_changed_urls(host, start), tuple(data for data in others if not data.empty))
+    A configuration file is read again, and etcdtui may have changed the command after the last start.
+    """
+    detected = host.etcd
+    start = last_start(host)
+    if "config-file" in parse_flags(detected.argv) or start.began_at <= (detected.recorded_at or 0):
+        return ()
+    given = ((name, start.given.get(name), detected.settings.get(name)) for name in _URLS)
+    return tuple(f"{name}={logged}" for name, logged, remembered in given if logged not in (None, remembered))
+
+
+def later_directories(host: EtcdHost, logged: str = "") -> list[str]:
+    """Return the data directories in the nearest places that were written later. Raises ProviderError."""
+    detected = host.etcd
+    argv = script(_NEWER, detected.data_dir, logged and posixpath.join(detected.cwd or "/", logged))
+    found = checked(host.shell.run_privileged(argv, timeout=_TIMEOUT), host.name).text.splitlines()
+    return [path for path in dict.fromkeys(found) if not is_ours(path)]
+
+
+def last_start(host: EtcdHost) -> Start:
+    """Return the last start in the log of a manually started member. Raises ProviderError."""
+    return read_shared(host, "last start", lambda: _last_start(host))
 
 
 def _last_start(host: EtcdHost) -> Start:
@@ -43,24 +54,8 @@ def _last_start(host: EtcdHost) -> Start:
     return starts[-1] if starts else Start()
 
 
-def _changed_urls(host: EtcdHost, start: Start) -> tuple[str, ...]:
-    """A configuration file is read again, and etcdtui may have changed the command after that start."""
-    detected = host.etcd
-    if "config-file" in parse_flags(detected.argv) or start.began_at <= (detected.recorded_at or 0):
-        return ()
-    given = ((name, start.given.get(name), detected.settings.get(name)) for name in _URLS)
-    return tuple(f"{name}={logged}" for name, logged, remembered in given if logged not in (None, remembered))
-
-
 def is_ours(path: str) -> bool:
     """Return whether a directory is an archive or a work directory of etcdtui."""
     name = posixpath.basename(path)
     endings = (name.split(".", dots)[-1] for dots in range(name.count(".") + 1))
     return any(kind_of_name(Area.DATA, ending) for ending in endings)
-
-
-def _inspect(host: EtcdHost, path: str) -> StoredData:
-    # The files of another etcd that is running can look damaged.
-    with suppress(DataDamaged):
-        return inspect(host.name, ShellFiles(path, lambda argv: host.files.run(argv).out))
-    return StoredData(path)

@@ -5,12 +5,27 @@
 data=$1 logged=$2
 own=$data/member/snap/db
 is_other() { [ -f "$1/member/snap/db" ] && [ ! "$1/member/snap/db" -ef "$own" ]; }
+look_at() {
+    case $shares in *" $1 "*) return 1;; esac
+    is_other "$1" || return 0
+    if [ ! -e "$own" ] || [ "$1/member/snap/db" -nt "$own" ]; then printf '%s\n' "$1"; fi
+}
 below() {
-    for dir in "$1" "$1"/* "$1"/*/*; do
-        is_other "$dir" || continue
-        if [ ! -e "$own" ] || [ "$dir/member/snap/db" -nt "$own" ]; then printf '%s\n' "$dir"; fi
+    look_at "$1" || return 0
+    for child in "$1"/*; do
+        look_at "$child" || continue
+        for grandchild in "$child"/*; do look_at "$grandchild" || :; done
     done
 }
+
+# A network share hangs while its server is down, as after a power cut.
+shares=' '
+for table in /proc/mounts /etc/fstab; do
+    [ -r "$table" ] || continue
+    while read -r _ point kind _; do
+        case $kind in nfs* | cifs | smb*) case $data in "$point"/*) ;; *) shares="$shares$point ";; esac;; esac
+    done <"$table"
+done
 
 if [ -n "$logged" ] && is_other "$logged"; then printf '%s\n' "$logged"; fi
 parent=${data%/*}
