@@ -69,10 +69,15 @@ def test_only_the_members_newest_data_is_started_and_a_script_needs_a_profile(la
     def start(*flags):
         return cli("start", "n2", "--ssh", "n4,n1,n2,n3", "--yes", *flags)
 
+    assert f"--data-dir={FOLDER}/n2.etcd" in proposed(start(), "n2")["command"]
+
+    # Outside of the member's usual place, the newest copy may be a backup too.
+    by_hand.sh("n2", f"mv {FOLDER}/n2.etcd /srv/copy-new")
     several = start()
     assert several.returncode == FAILED
     assert several.stderr.count("written 20") == 2
-    assert several.stderr.index(f"{FOLDER}/n2.etcd") < several.stderr.index("/srv/copy ")
+    assert several.stderr.index("/srv/copy-new") < several.stderr.index("/srv/copy ")
+    by_hand.sh("n2", f"mv /srv/copy-new {FOLDER}/n2.etcd")
 
     by_hand.sh("n2", "mkdir /srv/copy-empty")
     for directory in ("/srv/copy-empty", "/srv/copy-n1"):
@@ -192,8 +197,17 @@ def test_backup_in_a_usual_place_is_not_started_as_if_it_were_the_data(by_hand, 
     assert f"etcd.log names {live}, but its only data is in {FOLDER}/n1.etcd" in start_all()
 
     by_hand.sh("n1", f"sed -i 's|{live}|n1.etcd|' {FOLDER}/etcd.log")
-    loss = next(line for line in start_all().splitlines() if line.startswith("Data loss:"))
-    assert [name for name in ("n1", "n2", "n3") if f"{name}.etcd" in loss] == ["n2", "n3"]
+    assert "Data loss: none expected" in start_all()
+
+    # A log shows only that a directory was used once.
+    for name in ("n1", "n2"):
+        by_hand.sh(name, "echo '/dev/vdz /ssd ext4 defaults,nofail 0 2' >> /etc/fstab")
+    try:
+        review = " ".join(start_all().split())
+    finally:
+        for name in ("n1", "n2"):
+            by_hand.sh(name, "sed -i /vdz/d /etc/fstab")
+    assert ("/ssd (/etc/fstab) is not mounted" in review, "none expected" in review) == (True, False)
 
 
 @pytest.mark.long

@@ -48,7 +48,8 @@ def check_last_use(facts: Facts) -> Answers:
     provider = facts.provider
     state = facts.state
     if (hosts := provider.host_access) is None:
-        if not provider.observer.is_remote and provider.inspector.inspect_data is not None:
+        is_local = provider.orchestration is None and not provider.observer.is_remote
+        if is_local and provider.inspector.inspect_data is not None:
             started = nodes_at_stake(facts.steps, Stake.START, state)
             yield from (Assurance(Stake.START, name, ONLY_DIRECTORY) for name in started)
         return

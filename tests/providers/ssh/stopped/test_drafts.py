@@ -180,7 +180,7 @@ def test_any_listing_or_file_is_parsed_without_an_error():
     for _ in range(500):
         noise = base64.b64encode(rng.randbytes(rng.randrange(128))).decode()
         lines = [" ".join(rng.choices([*words, noise], k=rng.randrange(6))) for _ in range(5)]
-        text = "\n".join([*lines, f"wal 0 1:2 {noise} /d/member/wal", "db /d"])
+        text = "\n".join([*lines, f"wal 0 1:2 9 {noise} /d/member/wal", "db /d"])
 
         traces = Traces()
         parse_listing(text, traces)

@@ -33,10 +33,10 @@ _RESOLVE = Script(script_file(__name__, "mounts_resolve.sh"), needs="readlink st
 _ON_DEMAND = frozenset({"noauto", "x-systemd.automount"})
 _NO_DATA_DISK = re.compile(
     r"iso9660|udf|vfat|exfat|msdos|ntfs.*|squashfs|tmpfs|ramfs|proc|sysfs|dev.*|cgroup2?|(usb|debug|hugetlb)fs"
-    r"|nfs.*|cifs|smb.*|fuse.*|davfs|vboxsf"
+    r"|mqueue|nfs.*|cifs|smb.*|fuse.*|davfs|vboxsf"
 )
 """Removable media, the kernel's own file systems, and network shares, which usually have only backups."""
-_SYSTEM_PLACES = ("/boot", "/efi", "/dev", "/proc", "/sys", "/run", "/snap")
+_SYSTEM_PLACES = ("/boot", "/efi", "/proc", "/sys", "/run", "/snap")
 _Run = Callable[[Sequence[str]], str]
 
 

@@ -130,3 +130,21 @@ def test_fstab_parser_reads_escaped_paths_and_survives_noise():
         assert shlex.split(entry.command) == ["mount", point] and entry.is_automatic, seed
         noise = "".join(rng.choices(["/", " ", "\\", "000", "777", "#", "\0", "bind", ",", ".."], k=20))
         assert all(own.point.startswith("/") and "\0" not in own.point for own in mounts.parse_fstab([noise]))
+
+
+def test_only_a_data_disk_is_missing_elsewhere(machine):
+    def run(argv):
+        return subprocess.check_output([*machine.shell, *argv[1:]], text=True)
+
+    machine.fstab(
+        "LABEL=a @/ssd ext4 defaults,nofail 0 2",
+        "LABEL=b @/usb ext4 noauto",
+        "LABEL=c @/lazy xfs x-systemd.automount",
+        "/dev/sr0 @/cdrom udf,iso9660 defaults",
+        "/dev/sdc1 @/stick auto user,nofail",
+        "nas:/backups @/nas nfs4 defaults",
+        "LABEL=d /boot/efi2 auto defaults",
+        "/swap.img none swap sw",
+    )
+    storage, disks = mounts.read_mounts(run, f"{machine.root}/lib")
+    assert (storage.mounts, [disk.point for disk in disks]) == ((), [f"{machine.root}/ssd"])
