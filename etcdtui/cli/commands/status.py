@@ -11,7 +11,7 @@ from etcdtui.cli.output.page import print_wrapped_error
 from etcdtui.cli.output.printing import print_error
 from etcdtui.cli.output.results import print_json
 from etcdtui.cli.output.table import Heading, Row, is_for_terminal, print_table, print_text
-from etcdtui.cli.output.verdict import exit_code, next_step, problems
+from etcdtui.cli.output.verdict import exit_code, interrupted_plans, next_step, problems
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import (
     ask_password,
@@ -61,11 +61,15 @@ def status(args: argparse.Namespace) -> int:
         return status_of(profiles, args)
     with opened(args, config, judging=True, quick=True) as session:
         state = session.check_data(session.settled())
+    interrupted = interrupted_plans(state, target_arguments(args))
     if args.output == "json":
         print_json(status_objects(state))
+        for line in interrupted:
+            print_error(f"warning: {line}")
     else:
         _print_status(args, state)
-        print_text(args, judge(state).seen)
+        for line in (judge(state).seen, *interrupted):
+            print_text(args, line)
         if judge(state).service.is_outage and (step := next_step(state, target_arguments(args))):
             print_text(args, f"next: {step}")
     return _verdict(problems(state), state)

@@ -9,6 +9,7 @@ from etcdtui.model.state.availability import Absence, is_spare, reason_of
 from etcdtui.model.state.quorum import cut_off, views
 from etcdtui.model.text import sanitize
 from etcdtui.model.verdict import judge
+from etcdtui.suggestions import Command
 lazy from etcdtui.model.findings import explained_verdict
 lazy from etcdtui.model.findings.consistency import identity, revisions
 
@@ -59,6 +60,24 @@ def _inconsistencies(state: ClusterState) -> list[str]:
 def next_step(state: ClusterState, target: Sequence[str]) -> str:
     """Return the verdict's manual steps. `target` has the cluster's arguments."""
     return sentence_of(explained_verdict(state).next_step.manual, target)
+
+
+def interrupted_plans(state: ClusterState, target: Sequence[str]) -> list[str]:
+    """Return a line for each interrupted plan of this account, with its next command.
+
+    The `next_step` of an outage covers the plan that has caused it.
+    """
+    is_outage = judge(state).service.is_outage
+    lines = []
+    for record in (*state.unfinished, *state.outdated_records):
+        is_next_step = record in state.unfinished[-1:] and record.replaces_data and is_outage
+        if not record.is_own or is_next_step:
+            continue
+
+        resume, forget = (Command(name, (record.plan,)).shown(target) for name in ("resume", "forget"))
+        dismissal = "" if record in state.unfinished else f", or dismiss it with {forget}"
+        lines.append(f"{record.sentence()}: review what is left with {resume}{dismissal}")
+    return lines
 
 
 def exit_code(messages: list[str], state: ClusterState) -> int:

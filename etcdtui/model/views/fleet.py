@@ -103,6 +103,9 @@ def summarize(name: str, state: ClusterState, problem: str = "") -> ClusterSumma
     problems = ranked(findings(state))
     skipped = ", ".join(dict.fromkeys(finding.check for finding in unchecked(findings(state))))
     finding = problems[0].message if problems else f"not checked: {skipped}" if skipped else ""
+    interrupted = [record for record in state.outdated_records if record.is_own]
+    if interrupted and not problems:
+        finding = interrupted[-1].sentence()
     verdict = judge(state)
     if state.as_planned and not any(f.severity is Severity.CRITICAL for f in problems):
         condition = FleetCondition.CHANGING

@@ -8,10 +8,12 @@ from unittest.mock import Mock
 
 import pytest
 
+from etcdtui.providers.local.provider import LocalProvider
 from etcdtui.runtime.diagnosis import health
 from etcdtui.runtime.session import Session
 from tests.cli.command import Cli, one_line
 from tests.cli.processes import ended, started
+from tests.support.consoles import console, cut_off, prepare, ready
 from tests.support.etcd import EtcdCluster, running
 from tests.support.pki import make_pki
 
@@ -271,3 +273,24 @@ def test_auth_is_enabled_and_disabled_from_the_command_line(cli: Cli, tmp_path: 
         off = cli("auth-disable", *end, "--yes", "--user", "root", ETCDCTL_PASSWORD="hidden of root")
         assert off.returncode == 0, off.stderr
         cluster.etcdctl("put", "a", "1")
+
+
+@pytest.mark.slow
+def test_interrupted_plan_is_mentioned_without_changing_the_exit_code(demo: Cli) -> None:
+    assert "interrupted" not in demo.here("status", "demo").stdout
+    with console(LocalProvider(demo.demo), demo.audit.parent) as session:
+        ready(session)
+        plan = prepare(session, "rolling-restart")
+        cut_off(session, plan, 2)
+
+    table, as_json = demo("status", "demo"), demo.here("status", "demo", "-o", "json")
+    assert (table.returncode, as_json.returncode, len(json.loads(as_json.stdout))) == (0, 0, 3)
+    for text in (table.stdout, as_json.stderr):
+        assert "rolling-restart was interrupted" in text and f"etcdtui resume {plan.id} demo" in text
+
+    demo.config(f"profiles: {{lab: {{kind: local, directory: {demo.demo}}}}}\n")
+    for words in (("health", "demo"), ("diagnose", "demo"), ("status", "--all")):
+        assert "rolling-restart was interrupted" in demo.here(*words).stdout, words
+
+    assert demo.here("forget", "demo").returncode == 0
+    assert "interrupted" not in demo.here("status", "demo").stdout
