@@ -138,7 +138,7 @@ def test_only_the_named_places_in_ops_refuse_outside_the_table() -> None:
         "shared/nodes/proposed.py",  # a prompt that was not answered
         "shared/nodes/executors.py",
         "shared/rolling/executors.py",
-        "shared/rolling/first_snapshot.py",
+        "shared/saving/first_snapshot.py",
         "actions/members/executors.py",
     }
 

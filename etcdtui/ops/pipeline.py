@@ -16,6 +16,7 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.actions.nodes.start_stop import stopped_first
 from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.assurances import Assurance, Stake
 from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.node_data import unread_warning
 from etcdtui.ops.engine.plan import Plan, Step
@@ -32,6 +33,7 @@ from etcdtui.ops.shared.clients.dependent_plans import with_dependents
 from etcdtui.ops.shared.clients.patroni import with_patroni
 from etcdtui.ops.shared.copies.reading import CopyReader
 from etcdtui.ops.shared.copies.reviewed import with_data_seen
+from etcdtui.ops.shared.saving.first_snapshot import with_first_snapshot
 from etcdtui.ops.shared.statefulset.owner_plans import with_owner_warnings
 from etcdtui.providers.base import Provider
 
@@ -97,8 +99,12 @@ def _check_data(plan: Plan, now: Situation) -> Plan:
         now.data.check_data(now.state, "quiet" if only_reads(plan.steps) else "planning")
     if only_reads(plan.steps):
         return plan
-    warnings = (unread_warning(*node) for node in now.data.unread_data().items())
-    return replace(plan, notes=(*plan.notes, *warnings))
+
+    unread = now.data.unread_data().items()
+    warnings = (unread_warning(node, why) for node, why in unread)
+    question = "whether it has newer data than the leader"
+    doubts = (Assurance(Stake.START, node, why.about(question)) for node, why in unread)
+    return replace(plan, notes=(*plan.notes, *warnings), assurances=(*plan.assurances, *doubts))
 
 
 def _record_review(plan: Plan, now: Situation) -> Plan:
@@ -115,6 +121,7 @@ PASSES: tuple[Callable[[Plan, Situation], Plan], ...] = (
     lambda plan, now: with_owner_warnings(plan, now.provider, now.state),
     lambda plan, now: with_dependents(plan, now.provider, now.state, now.executed),
     lambda plan, now: with_hand_back(plan, now.interrupted, now.provider),
+    lambda plan, now: with_first_snapshot(plan, now.request, now.interrupted),
     # These describe the final steps.
     _with_patroni,
     _check_data,

@@ -21,6 +21,7 @@ from etcdtui.ops.actions.settings import set_unset as settings
 from etcdtui.ops.actions.undelete import plan as undelete
 from etcdtui.ops.engine.action import Action, Request, Scope
 from etcdtui.ops.engine.plan import Plan
+from etcdtui.ops.shared.saving.first_snapshot import with_no_save
 from etcdtui.ops.shortcuts import is_available
 from etcdtui.providers.base import Provider
 
@@ -39,13 +40,13 @@ __all__ = [
 
 ACTIONS: tuple[Action, ...] = (
     nodes.START_NODE,
-    nodes.STOP_NODE,
-    nodes.RESTART_NODE,
-    nodes.KILL_NODE,
+    with_no_save(nodes.STOP_NODE),
+    with_no_save(nodes.RESTART_NODE),
+    with_no_save(nodes.KILL_NODE),
     start_all.START_ALL,
-    nodes.STOP_ALL,
+    with_no_save(nodes.STOP_ALL),
     bootstrap.BOOTSTRAP,
-    bootstrap.DESTROY,
+    with_no_save(bootstrap.DESTROY),
     auth.AUTH_ENABLE,
     auth.AUTH_DISABLE,
     rolling_actions.MOVE_LEADER,
@@ -55,12 +56,12 @@ ACTIONS: tuple[Action, ...] = (
     remove.REPLACE_MEMBER,
     peer_urls.UPDATE_PEER_URLS,
     addresses.CHANGE_ADDRESS,
-    scale.SCALE,
-    rolling_actions.ROLLING_RESTART,
-    settings.SET,
-    settings.UNSET,
-    rolling_actions.UPGRADE,
-    rolling_actions.DOWNGRADE,
+    with_no_save(scale.SCALE),
+    with_no_save(rolling_actions.ROLLING_RESTART),
+    with_no_save(settings.SET),
+    with_no_save(settings.UNSET),
+    with_no_save(rolling_actions.UPGRADE, only_pods=False),
+    with_no_save(rolling_actions.DOWNGRADE, only_pods=False),
     backup_actions.SNAPSHOT_SAVE,
     maintenance_actions.COMPACT,
     maintenance_actions.DEFRAG,
@@ -71,7 +72,7 @@ ACTIONS: tuple[Action, ...] = (
     CLEANUP,
     certs_actions.RENEW,
     certs_actions.RENEW_KUBEADM,
-    certs_actions.ROTATE_CA,
+    with_no_save(certs_actions.ROTATE_CA),
     purge_actions.PURGE,
     recovery_actions.RESTORE,
     recovery_actions.RECOVER_QUORUM,
@@ -79,7 +80,7 @@ ACTIONS: tuple[Action, ...] = (
     take_over.TAKE_OVER,
     api_access.ALLOW_API_SERVERS,
 )
-"""All actions, in menu order."""
+"""All actions, in menu order. Each one whose plan can begin with a snapshot needs `with_no_save`."""
 
 
 def actions_for(provider: Provider, read_only: bool) -> tuple[Action, ...]:

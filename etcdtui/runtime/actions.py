@@ -20,13 +20,14 @@ from etcdtui.ops.arguments.recovery import EndOperation
 from etcdtui.ops.engine import resume, runner
 from etcdtui.ops.engine.consent import NO_CONSENT, Consent
 from etcdtui.ops.engine.executors import only_reads
-from etcdtui.ops.engine.plan import Outcome, Plan, Result, Step, all_args
+from etcdtui.ops.engine.plan import Outcome, Plan, Result, Step, Summary, all_args
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.shared.backups import local_copies as snapshot_copies
 from etcdtui.ops.shared.checks.only_copy import depends_on_data
 from etcdtui.ops.shared.cleanup.removal import sweep_after
 from etcdtui.ops.shared.copies.archiving import ArchiveJudge, record_consent
+from etcdtui.ops.shared.copies.lost_writes import final_loss
 from etcdtui.ops.shared.copies.successors import record_successor
 from etcdtui.ops.shared.interrupted.as_record import record_of
 from etcdtui.ops.shared.nodes.read_ahead import moment_of_first_step
@@ -131,7 +132,7 @@ class ActionService:
         interrupted = self._continued_by(plan)
         earlier = executed_before(plan, interrupted)
         with ArchiveJudge(plan, earlier, self._session.provider) as judge:
-            return runner.run(
+            result = runner.run(
                 plan,
                 self._session,
                 self._planning.running_checks(plan, interrupted),
@@ -145,6 +146,7 @@ class ActionService:
                 read_ahead=lambda: moment_of_first_step(self._session.provider, self._session.state(), plan),
                 clean_up=sweep_after,
             )
+        return replace(result, summary=Summary(details=final_loss(result, earlier, judge.given_up)))
 
     def _continued_by(self, plan: Plan) -> InterruptedPlan | None:
         if not (plan.mode.continues or plan.changed_since):

@@ -258,13 +258,15 @@ def plan_destroy(request: Request) -> Plan:
     later = provider.additional_nodes()
     count = plural(len(provider.member_names()) + len(later), "member")
     too = f"members added later are removed too, their nodes decommissioned: {sanitize(', '.join(later))}"
+    # Before pods are deleted, the pipeline saves one.
+    advice = "" if request.provider.orchestration else ": save a snapshot first if you may need the data"
     effects = (
         *(note for note in data_notes if note.kind is NoteKind.WARNING),
         effect(f"remove cluster {name} ({count}) and {fate} its {stored}", topic=Topic.LOSS),
         *(note for note in data_notes if note.kind is not NoteKind.WARNING),
         *((too,) if later else ()),
         *_unknown_nodes(request.state),
-        effect("not possible: save a snapshot first if you may need the data", topic=Topic.UNDO),
+        effect(f"not possible{advice}", topic=Topic.UNDO),
     )
     title = f"tear down {name}"
     closing = f"Tore down {name}"

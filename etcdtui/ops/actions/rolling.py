@@ -23,7 +23,6 @@ from etcdtui.model.releases.upgrade import (
 )
 from etcdtui.model.releases.versions import Version, first_fixed, parse_version
 from etcdtui.model.text import name_list, sanitize
-from etcdtui.ops.actions import backups  # noqa: F401  # registers the executor that saves the first snapshot
 from etcdtui.ops.actions.nodes.start_all import plan_start_all
 from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.arguments.rolling import (
@@ -35,11 +34,10 @@ from etcdtui.ops.arguments.rolling import (
     SwitchVersion,
 )
 from etcdtui.ops.engine.action import Action, Field, Reach, Request, Scope, make_plan
-from etcdtui.ops.engine.plan import AnyCheck, Plan, Step, guarded_like, wait_step, with_guard
+from etcdtui.ops.engine.plan import AnyCheck, Plan, Step, wait_step, with_guard
 from etcdtui.ops.shared.containers import leave_upgrade
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.rolling import steps as rolling_steps
-from etcdtui.ops.shared.rolling.first_snapshot import first_snapshot
 from etcdtui.ops.shared.rolling.installations import (
     failure_notes,
     given_commands,
@@ -282,16 +280,6 @@ def _rolling_steps(
     return with_guard((*pull_steps(request.provider, steps), *with_guard(steps, gates), wait), gates)
 
 
-def _with_snapshot(plan: Plan, request: Request, target: Version) -> Plan:
-    """Begin a change of the minor version with a snapshot. Reverting an unfinished upgrade needs none."""
-    low = lowest(request.state)
-    if low is None or low.minor == target.minor:
-        return plan
-    saves, note = first_snapshot(request)
-    steps = (*(guarded_like(save, plan.steps[0]) for save in saves), *plan.steps)
-    return replace(plan, steps=steps, notes=(*plan.notes, note))
-
-
 def _require_gates(gates: Iterable[Gate]) -> None:
     """Raise CannotPlan for the first precondition that is not met and cannot be overridden."""
     for gate in gates:
@@ -325,7 +313,7 @@ def plan_upgrade(request: Request) -> Plan:
     plan = make_plan(
         request, UPGRADE.id, f"upgrade {change}", steps, notes, rows, dangerous=True, closing=closing
     )
-    return with_installations(_with_snapshot(plan, request, target), request, target)
+    return with_installations(plan, request, target)
 
 
 UPGRADE = Action(
@@ -390,7 +378,7 @@ def plan_downgrade(request: Request) -> Plan:
     plan = make_plan(
         request, DOWNGRADE.id, f"downgrade {change}", steps, notes, rows, dangerous=True, closing=closing
     )
-    return with_installations(_with_snapshot(plan, request, target), request, target)
+    return with_installations(plan, request, target)
 
 
 def _downgrade_sentences(state: ClusterState, target: Version) -> tuple[str, ...]:

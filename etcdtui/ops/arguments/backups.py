@@ -33,6 +33,22 @@ class SaveToStore(_Save, frozen=True):
     spares_named: bool = False
 
 
+class SaveFirst(StepArgs, frozen=True):
+    """Save a snapshot before a risky change, of the member that is best suited at that time.
+
+    It lacks `Trait.SAVES_SNAPSHOT`, since the checks for a backup must not refuse the change itself.
+    """
+
+    verb = "backup.save-first"
+    lock = Lock.NONE
+    traits = Trait.REPORTED
+    cluster: str
+    """The cluster's name."""
+    place: str
+    """An address or a directory."""
+    recipient: str
+
+
 class SaveStoppedNode(StepArgs, frozen=True):
     """Save the database of a stopped node as a snapshot."""
 

@@ -64,19 +64,6 @@ class Restarted(CheckArgs, frozen=True):
 # -- version changes -----------------------------------------------------------------------
 
 
-class SaveBeforeVersionChange(StepArgs, frozen=True):
-    """Save a snapshot of the member that is best suited at that time."""
-
-    verb = "release.save-first"
-    lock = Lock.NONE
-    traits = Trait.SAVES_SNAPSHOT | Trait.REPORTED
-    cluster: str
-    """The cluster's name."""
-    place: str
-    """An address or a directory."""
-    recipient: str
-
-
 class InstallVersion(StepArgs, frozen=True):
     """Install an etcd version on the nodes that lack it."""
 

@@ -10,6 +10,7 @@ from etcdtui.model.notes import Note, NoteKind, Topic, task, warning
 from etcdtui.model.state.availability import Service, service_of
 from etcdtui.model.state.quorum import is_responding, is_unknown, quorum_status
 from etcdtui.model.text import name_list, plural, sanitize, upper_first
+from etcdtui.ops.arguments.backups import SaveFirst
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.recovery import REVISION_BUMP
 from etcdtui.ops.engine.cancelling import stopped_nodes
@@ -34,7 +35,7 @@ def summarize(result: Result, before: ClusterState, after: ClusterState) -> Summ
     return Summary(
         sanitize(f"{_change(result) if is_done else _interruption(result)}."),
         "" if is_gone else sanitize(" ".join(f"{part}." for part in _describe_cluster(after))),
-        tuple(dict.fromkeys(map(sanitize, _details(result)))) if is_done else (),
+        tuple(dict.fromkeys(map(sanitize, _details(result) if is_done else _first_snapshot(result)))),
         _unique((*warnings, *(warning(condition.problem) for condition in result.remaining))),
         _unique(tasks),
     )
@@ -68,9 +69,18 @@ def _change(result: Result) -> str:
 
 
 def _details(result: Result) -> Iterator[str]:
+    """Begin with the details that were found out after the last step."""
+    yield from result.summary.details
     yield from (note.sentence() for note in result.notes if note.topic is Topic.ARCHIVE)
     for step, step_result in zip(result.plan.steps, result.step_results, strict=False):
         if step.has(Trait.REPORTED) and step_result.text and not step_result.archive:
+            yield step_result.text
+
+
+def _first_snapshot(result: Result) -> Iterator[str]:
+    """A plan that has gone wrong is the one whose snapshot may be needed."""
+    for step, step_result in zip(result.plan.steps, result.step_results, strict=False):
+        if step.is_a(SaveFirst):
             yield step_result.text
 
 

@@ -358,7 +358,7 @@ class Planning:
         state = self._session.state()
         if not is_same_cluster(plan, state):
             return ""
-        node = plan.steps[0].node if plan.steps else ""
+        node = next((step.node for step in plan.steps if step.node), "")
         try:
             self._plan(plan.action, state, state.row_of_node(node), plan.options)
         except AlreadyDone as done:

@@ -156,7 +156,7 @@ def test_teardown_deletes_only_its_own_objects(place: Place, tmp_path: Path) -> 
         place.run("label", "statefulset", "etcd", "app.kubernetes.io/managed-by=etcdtui", "--overwrite")
         teardown = session.prepare("destroy", None, {"data": "delete"})
         assert "data-etcd-7" not in teardown.steps[-1].call
-        cut_off(session, teardown, 2, override="new")
+        cut_off(session, teardown, 3, override="new")
         place.run("delete", "pvc", *(f"data-etcd-{n}" for n in range(3)))
         done(bring_up(session))
         assert ready(session).cluster_id != first

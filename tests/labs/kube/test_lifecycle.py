@@ -7,6 +7,7 @@ import pytest
 
 from etcdtui.errors import EtcdtuiError, GuardRefused
 from etcdtui.model.cluster import RunState
+from etcdtui.ops.shared.backups.snapshots import directory_for, snapshot_status
 from etcdtui.providers.kube.provider import KubeProvider
 from tests.labs.kube.support import Console, console_on, leader_of
 from tests.support.kube import Place, image
@@ -80,8 +81,20 @@ def test_stop_does_not_overwrite_a_concurrent_replica_change(
 def test_stop_all_saves_the_replica_count_for_start_all(console: Console, three: Place) -> None:
     template = three.get("statefulset", "etcd")["spec"]["template"]
     plan = console.prepare("stop-all")
+
+    # Without its snapshot, the plan does not begin.
+    blocker = directory_for("test")
+    blocker.parent.mkdir(parents=True, exist_ok=True)
+    blocker.touch()
+    refused = console.session.execute(console.prepare("stop-all"), override="test")
+    assert refused.outcome.value == "refused" and "--no-save" in refused.message
+    assert len(three.ready()) == 3 and not console.session.interrupted()
+    blocker.unlink()
+
     result = console.session.execute(plan, override="test")
     assert result.outcome.value == "done", result.message
+    (saved,) = (directory_for("test") / "before-change").glob("*.db")
+    assert snapshot_status(saved).revision and str(saved) in result.summary.details[0]
     wait_until(lambda: not three.pods(), "no pod is left", 30, 0.5)
     with_annotation = three.get("statefulset", "etcd")["metadata"]["annotations"]
     assert with_annotation["etcdtui/stopped-from"] == "3"

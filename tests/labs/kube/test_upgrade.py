@@ -45,7 +45,7 @@ def test_upgrade_replaces_pods_in_order_and_a_missing_image_can_be_undone(
             row.reading.status.version for row in console.session.fresh(5).rows if row.reading.status
         } == {NEWER}
         # If the image disappears after the check, one follower goes down, and undo brings it back.
-        plan = console.prepare("upgrade", version="3.6.99")
+        plan = console.prepare("upgrade", version="3.6.99", no_save=True)
         assert plan.steps[0].verb == "image.pull"
         failed = console.session.execute(replace(plan, steps=plan.steps[1:]))
         assert (

@@ -4,7 +4,7 @@ import contextlib
 import os
 import posixpath
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
 from typing import IO
@@ -36,6 +36,7 @@ from etcdtui.ops.shared.copies.given_up import (
     record_recovery,
 )
 from etcdtui.ops.shared.copies.logs import have_other_starts
+from etcdtui.ops.shared.copies.lost_writes import GivenUp
 from etcdtui.ops.shared.copies.mark import ClusterMark
 from etcdtui.ops.shared.copies.notes import ArchiveNote, Operation, read_note
 from etcdtui.ops.shared.copies.reading import CopyReader, Damaged
@@ -92,6 +93,8 @@ class ArchiveJudge(contextlib.AbstractContextManager["ArchiveJudge"]):
         self._earlier = earlier
         self._provider = provider
         self._snapshot: IO[bytes] | None = None
+        self.given_up: dict[str, GivenUp] = {}
+        """By node, the old data of a rebuild."""
         # The plan's last step deletes a snapshot that was downloaded or decrypted.
         self._open_snapshot()
 
@@ -125,6 +128,7 @@ class ArchiveJudge(contextlib.AbstractContextManager["ArchiveJudge"]):
             case = _Case(plan, self._steps, made, reader, cluster, self._restored(reader))
             archives = case.select(part, is_continued=bool(self._earlier))
             notes = case.notes_for(archives, mark)
+            self.given_up = case.given_up
 
             def store(on_one_node: Sequence[Leftover]) -> None:
                 for archive in on_one_node:
@@ -202,6 +206,7 @@ class _Case:
     harmless: Directory | None = None
     """An archive whose keys were all compared. Its raft log saves the other members' that download."""
     recovered: Directory | None = None
+    given_up: dict[str, GivenUp] = field(default_factory=dict)
 
     @property
     def source(self) -> str:
@@ -250,6 +255,7 @@ class _Case:
         elif is_old_data:
             operation = "recovery" if source_node(self.steps) else "restore"
             writes = self._of_old_cluster(copy)
+            self.given_up[archive.node] = GivenUp.of(writes, copy.copy)
         else:
             writes = self._of_member(archive, copy)
 

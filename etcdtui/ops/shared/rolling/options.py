@@ -58,12 +58,6 @@ class VersionOptions(PauseOption):
         offered=has_hosts,
         flag_help="reinstall the current version with this command if you undo the plan",
     )
-    no_save = option(
-        "Skip the snapshot",
-        Kind.BOOL,
-        "otherwise a change of the minor version saves one first",
-        flag_help="do not save a snapshot before a change of the minor version",
-    )
     image = option(
         "Image",
         Kind.TEXT,

@@ -6,7 +6,6 @@ from typing import Any
 
 import pytest
 
-from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, Refused, UsageError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import Alarm, ClusterState
@@ -15,7 +14,7 @@ from etcdtui.model.settings.environment import of_environment
 from etcdtui.ops.actions import rolling as actions
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS
-from etcdtui.ops.engine.plan import Check, Plan, Step
+from etcdtui.ops.engine.plan import Check, Plan
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.verifications import run_check
 from tests.etcd.encoded import HEADER, number, serving, text
@@ -29,16 +28,13 @@ def test_each_node_is_stopped_switched_and_started_and_the_leader_is_last() -> N
     request = Request(versions("3.4.23", "3.4.23", "3.4.23"), provider)
     assert actions.upgrade_choices(request) == ("3.5.1",)
     plan = actions.plan_upgrade(request)
-    assert plan.steps[0].verb == "release.save-first"
-    assert verbs(plan)[1:7] == ["stop n2", "switch n2", "start n2", "stop n3", "switch n3", "start n3"]
-    assert [s.verb for s in plan.steps[7:]] == [
+    assert verbs(plan)[:6] == ["stop n2", "switch n2", "start n2", "stop n3", "switch n3", "start n3"]
+    assert [s.verb for s in plan.steps[6:]] == [
         "leader.move", "node.stop", "release.switch", "node.start", "wait",
     ]  # fmt: skip
-    assert {step.guards[0] == Check("upgrade-gates", {"version": "3.5.1"}) for step in plan.steps[:2]} == {
-        True
-    }
+    assert plan.steps[0].guards[0] == Check("upgrade-gates", {"version": "3.5.1"})
     assert "can corrupt its data" in plan.consequences[0]
-    undo = [step.undo.verb for step in plan.steps[1:4] if step.undo]
+    undo = [step.undo.verb for step in plan.steps[:3] if step.undo]
     assert undo == ["node.start", "release.switch", "node.stop"]
     assert Plan.from_json(plan.to_json()) == plan
 
@@ -46,24 +42,8 @@ def test_each_node_is_stopped_switched_and_started_and_the_leader_is_last() -> N
 def test_partial_upgrade_continues_with_the_remaining_nodes() -> None:
     provider = ReleasesProvider("3.4.23", "3.5.1")
     plan = actions.plan_upgrade(Request(versions("3.4.23", "3.5.1", "3.5.1", leader=2), provider))
-    assert [s.args.get("node") for s in plan.steps[1:4]] == ["n1", "n1", "n1"]
-    assert len(plan.steps) == 5
-
-
-def test_only_a_change_of_the_minor_version_saves_a_snapshot() -> None:
-    def first_step(version: str, **options: Any) -> Step:
-        request = Request(
-            versions("3.5.32", "3.5.32"),
-            ReleasesProvider("3.5.36", "3.6.17"),
-            options={"version": version, **options},
-            snapshot_settings=Snapshots(to="s3://bucket/prod/", recipient="age1key", keep=30),
-        )
-        return actions.plan_upgrade(request).steps[0]
-
-    args = first_step("3.6.17").args
-    assert (args["place"], args["recipient"]) == ("s3://bucket/prod/before-version-change/", "age1key")
-    assert first_step("3.5.36").verb == "node.stop"
-    assert first_step("3.6.17", no_save=True).verb == "node.stop"
+    assert [s.args.get("node") for s in plan.steps[:3]] == ["n1", "n1", "n1"]
+    assert len(plan.steps) == 4
 
 
 @pytest.mark.parametrize(
@@ -194,8 +174,6 @@ def test_upgrade_can_be_undone_until_the_last_member_is_upgraded() -> None:
 def test_downgrade_from_36_starts_with_the_downgrade_api() -> None:
     provider = ReleasesProvider("3.5.26", "3.6.4")
     plan = actions.plan_downgrade(Request(versions(*("3.6.4",) * 3), provider))
-    assert plan.steps[0].verb == "release.save-first"
-    plan = replace(plan, steps=plan.steps[1:])
     assert [s.verb for s in plan.steps[:5]] == [
         "downgrade.validate", "downgrade.enable", "node.stop", "release.switch", "node.start",
     ]  # fmt: skip
@@ -237,7 +215,7 @@ def test_downgrade_from_35_to_34_requires_the_compatibility_setting() -> None:
         planned_by(actions.plan_downgrade, Request(all_new, provider))
     provider.declared = of_environment({"ETCD_NEXT_CLUSTER_VERSION_COMPATIBLE": "true"}, "etcd.env")
     plan = planned_by(actions.plan_downgrade, Request(all_new, provider))
-    assert [s.verb for s in plan.steps[1:4]] == ["node.stop", "release.switch", "node.start"]
+    assert [s.verb for s in plan.steps[:3]] == ["node.stop", "release.switch", "node.start"]
     assert evaluate(plan.steps[0].guards[0], all_new).ok
     # In a partial downgrade, all nodes need the setting. In an unfinished upgrade, none does.
     provider.settings_of = "n1"
@@ -264,7 +242,7 @@ def test_downgrade_that_was_interrupted_is_cancelled_by_an_upgrade() -> None:
     assert [step.verb for step in plan.steps] == ["downgrade.cancel", "wait"]
     assert plan.steps[0].guards[0].name == "upgrade-gates"
     assert "cancelled first" in plan.consequences[0]
-    plan = actions.plan_upgrade(Request(one_is_back, provider, options={"no_save": True}))
+    plan = actions.plan_upgrade(Request(one_is_back, provider))
     assert [step.verb for step in plan.steps[:4]] == [
         "downgrade.cancel", "node.stop", "release.switch", "node.start",
     ]  # fmt: skip

@@ -17,6 +17,7 @@ from etcdtui.ops.engine.plan import Outcome, Plan
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.shared.backups.snapshots import directory_for, snapshot_status
 from etcdtui.ops.shared.rolling.passwords import check_passwords
+from etcdtui.ops.shared.saving.first_snapshot import with_first_snapshot
 from etcdtui.providers.local.cluster import cluster_version
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.providers.local.provider import LocalProvider
@@ -67,11 +68,11 @@ def test_upgrade_from_34_to_35_loses_no_writes(tmp_path: Path) -> None:
         context = context_of(provider, tmp_path)
         with Writer(provider.seeds()) as writer:
             request = Request(context.fresh(5), provider, plan_id="up", options={"version": release("3.5")})
-            result = run(actions.plan_upgrade(request), context)
+            result = run(with_first_snapshot(actions.plan_upgrade(request), request, None), context)
             assert result.outcome is Outcome.DONE, result.message
             tally = writer.verify()
         assert ran(provider) == {"n1": "3.5", "n2": "3.5", "n3": "3.5"}
-        (saved,) = (directory_for(request.state.name) / "before-version-change").glob("*.db")
+        (saved,) = (directory_for(request.state.name) / "before-change").glob("*.db")
         assert snapshot_status(saved).revision
         assert tally.lost == ()
         assert tally.acknowledged > 100 / scaled_timeout(1)
@@ -97,7 +98,7 @@ def test_rolling_change_between_34_and_35_is_refused_with_passwords(tmp_path: Pa
         assert not prepare(session, "upgrade", options=options).refusals
 
         # Without its snapshot, the upgrade does not begin.
-        blocker = directory_for(session.state().name) / "before-version-change"
+        blocker = directory_for(session.state().name) / "before-change"
         blocker.parent.mkdir(parents=True, exist_ok=True)
         blocker.touch()
         failed = do(session, "upgrade", **options)
@@ -158,7 +159,7 @@ def test_partially_failed_upgrade_can_be_undone(tmp_path: Path) -> None:
         wait_healthy(provider)
         context = context_of(provider, tmp_path)
         with Writer(provider.seeds()) as writer:
-            options = {"version": release("3.5"), "no_save": True}
+            options = {"version": release("3.5")}
             request = Request(context.fresh(5), provider, plan_id="up", options=options)
             plan = actions.plan_upgrade(request)
             first = replace(plan, steps=plan.steps[:3])
@@ -192,7 +193,7 @@ def test_downgrade_reverts_the_upgraded_members_of_a_partial_upgrade(tmp_path: P
         context = context_of(provider, tmp_path)
         request = Request(context.fresh(5), provider, plan_id="up", options={"version": release("3.5")})
         up = actions.plan_upgrade(request)
-        assert run(replace(up, steps=up.steps[:4]), context).outcome is Outcome.DONE
+        assert run(replace(up, steps=up.steps[:3]), context).outcome is Outcome.DONE
         down = actions.plan_downgrade(Request(context.fresh(5), provider, plan_id="down"))
         assert [s.verb for s in down.steps] == ["node.stop", "release.switch", "node.start", "wait"]
         result = run(down, context)
@@ -213,7 +214,7 @@ def test_upgrade_cancels_a_downgrade_that_was_interrupted(tmp_path: Path, now: s
         context = context_of(provider, tmp_path)
         options = {"version": release(older)}
         down = actions.plan_downgrade(Request(context.fresh(5), provider, plan_id="down", options=options))
-        assert run(replace(down, steps=down.steps[:3]), context).outcome is Outcome.DONE
+        assert run(replace(down, steps=down.steps[:2]), context).outcome is Outcome.DONE
         url = provider.nodes()[0].client_urls[0]
         wait_until(lambda: cluster_version(url).startswith(older), "the leader has lowered the version")
         up = actions.plan_upgrade(

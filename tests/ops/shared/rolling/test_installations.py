@@ -58,7 +58,6 @@ def test_downgrade_is_enabled_before_the_first_command():
     options = {"version": "3.5.36", "install_command": "x"}
     plan = actions.plan_downgrade(Request(versions("3.6.17"), WithCommands(), options=options))
     assert [step.verb for step in plan.steps] == [
-        "release.save-first",
         "downgrade.validate",
         "downgrade.enable",
         "node.renew",
