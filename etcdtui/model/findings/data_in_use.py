@@ -29,8 +29,9 @@ def data_in_use(state: ClusterState) -> Iterator[Finding]:
     if not hindered:
         return
 
-    affected = [row for rows in hindered.values() for row in rows]
-    report = warning if after_losing(state, affected).has_quorum else critical
+    affected = [row for obstacle, rows in hindered.items() if obstacle.is_certain for row in rows]
+    report = critical if affected and not after_losing(state, affected).has_quorum else warning
     for obstacle, rows in hindered.items():
-        text = f"the data of {names(rows)} would not outlast a stop: {obstacle.reason}"
+        verb = "would" if obstacle.is_certain else "may"
+        text = f"the data of {names(rows)} {verb} not outlast a stop: {obstacle.reason}"
         yield report(Code.DATA_LOST_AT_STOP, text, about=rows, manual=obstacle.remedy)

@@ -1,7 +1,9 @@
 """The files that a running etcd has open, compared with those of its next start. All text is untrusted."""
 
+import posixpath
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
+from pathlib import PurePosixPath
 
 _DELETED = " (deleted)"
 
@@ -29,6 +31,7 @@ class Disposal:
     cause: str
     """Such as ``ExecStopPost of etcd.service``."""
     is_certain: bool = True
+    """False if a script decides."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,3 +60,16 @@ class DataUse:
         """Whether the next start finds all open files. etcd opens its database before its WAL."""
         has_database = self.database is not None and self.database.is_in_place
         return not self.wal or (has_database and all(file.is_in_place for file in self.wal))
+
+    @property
+    def removals(self) -> list[Disposal]:
+        """The disposals that include the database or the WAL, by their real or their configured paths."""
+        files = [file.path for file in (self.database, *self.wal) if file is not None]
+        files += (posixpath.join(self.wal_dir, posixpath.basename(file.path)) for file in self.wal)
+        files.append(f"{self.data_dir}/member/snap/db")
+        paths = [path for file in map(PurePosixPath, files) for path in (file, *file.parents)]
+        return [found for found in self.disposals if any(path.full_match(found.pattern) for path in paths)]
+
+    @property
+    def is_at_risk(self) -> bool:
+        return bool(self.removals) or not self.is_in_place

@@ -271,5 +271,5 @@ class ClusterFacts:
             )
             for name, member_settings in self.settings.items()
         }
-        uses = {name: use for name, use in self.data_uses.items() if use.disposals or not use.is_in_place}
+        uses = {name: use for name, use in self.data_uses.items() if use.is_at_risk}
         return replace(self, certificates=certificates, settings=settings, data_uses=uses)

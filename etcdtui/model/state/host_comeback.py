@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator, Sequence
 from pathlib import PurePosixPath
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, State
-from etcdtui.model.observed.data_use import DataUse, Disposal, OpenFile
+from etcdtui.model.observed.data_use import DataUse, OpenFile
 from etcdtui.model.observed.facts import CertificateFact, ClusterFacts, Role, shared_problems
 from etcdtui.model.observed.mounts import MissingMount, NodeStorage
 from etcdtui.model.settings.member import Flaw, SettingProblem
@@ -16,6 +16,8 @@ from etcdtui.model.unknown import Unknown
 
 STAYS = "the data stays on disk"
 STOPPED = Comeback("a stopped member has nothing more to lose")
+BINARY = "binary"
+"""The term of an obstacle in the service, which another version of etcd may end. Each start checks it too."""
 _SAVE = "save a snapshot while it responds"
 
 
@@ -54,7 +56,7 @@ def host_comeback(
         if isinstance(service, Unknown):
             unread.append(service.about(f"the start of {row.name}"))
         elif service:
-            obstacles.append(Obstacle(Lack.START, service, "fix that"))
+            obstacles.append(Obstacle(Lack.START, service, "fix that", terms=BINARY))
     return Comeback(keeps_data, tuple(obstacles), tuple(fact for fact in unread if fact.has_failed))
 
 
@@ -63,17 +65,13 @@ def host_comeback(
 
 def data_comeback(use: DataUse, missing: Sequence[MissingMount] = ()) -> Comeback:
     """Judge whether the next start finds the files that the process has open."""
-    disposals = [disposal for disposal in use.disposals if _removes(disposal, use)]
-    certain = (_disposed(disposal) for disposal in disposals if disposal.is_certain)
-    if obstacle := next(certain, None) or _displaced(use) or _hidden(use, missing):
+    if obstacle := _disposed(use) or _displaced(use) or _hidden(use, missing):
         return Comeback(Unknown(obstacle.reason), (obstacle,))
 
     if use.unread:
         return Comeback(Unknown(use.unread))
     if use.database is None or not use.wal:
         return Comeback(Unknown("its etcd has not opened its data"))
-    if disposals:
-        return Comeback(Unknown(f"{disposals[0].cause} may remove {disposals[0].pattern}"))
     if missing:
         return Comeback(Unknown(f"its data belongs on {missing[0].point}, which is not mounted"))
     return Comeback(STAYS)
@@ -84,18 +82,14 @@ def repeats(problem: SettingProblem, data: Comeback) -> bool:
     return problem.flaw is Flaw.NO_DATA and bool(data.obstacles)
 
 
-def _removes(disposal: Disposal, use: DataUse) -> bool:
-    files = [file.path for file in (use.database, *use.wal) if file is not None]
-    if use.data_dir:
-        files.append(f"{use.data_dir}/member/snap/db")
-    files += (posixpath.join(use.wal_dir, posixpath.basename(file.path)) for file in use.wal)
-    paths = (path for file in map(PurePosixPath, files) for path in (file, *file.parents))
-    return any(path.full_match(disposal.pattern) for path in paths)
-
-
-def _disposed(disposal: Disposal) -> Obstacle:
-    reason = sanitize(f"{disposal.cause} removes {disposal.pattern} before the next start", 400)
-    return Obstacle(Lack.DATA, reason, f"{_SAVE}, and change that")
+def _disposed(use: DataUse) -> Obstacle | None:
+    disposal = max(use.removals, key=lambda removal: removal.is_certain, default=None)
+    # A mere possibility must not hide that the data is gone already.
+    if disposal is None or not (disposal.is_certain or use.is_in_place):
+        return None
+    verb = "removes" if disposal.is_certain else "can remove"
+    reason = sanitize(f"{disposal.cause} {verb} {disposal.pattern} before the next start", 400)
+    return Obstacle(Lack.DATA, reason, f"{_SAVE}, and change that", disposal.is_certain)
 
 
 def _displaced(use: DataUse) -> Obstacle | None:

@@ -107,6 +107,7 @@ class FactsWatcher:
             or _state_of(state) != self._read_state
             or _has_invalid_certificate(facts, time.time())
             or any(settings.problems for settings in facts.settings.values())
+            or any(use.is_at_risk for use in facts.data_uses.values())
             or any(
                 storage.missing() or storage.unchecked or storage.data is ABSENT
                 for storage in facts.storage.values()

@@ -6,6 +6,7 @@ from collections.abc import Collection
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.versions import is_version_specific
 from etcdtui.model.state.comeback import Obstacle
+from etcdtui.model.state.host_comeback import BINARY
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.recovery import ArchiveData, CopyData, ForceNewCluster, RestoreNode
@@ -56,4 +57,4 @@ def is_changed(terms: str, changed: Collection[str], has_other_version: bool) ->
         return True
     # The flags were parsed by the current binary, but the next one may know more.
     flag = _UNKNOWN_FLAG.search(terms)
-    return has_other_version and flag is not None and is_version_specific(flag[1])
+    return has_other_version and (terms == BINARY or (flag is not None and is_version_specific(flag[1])))

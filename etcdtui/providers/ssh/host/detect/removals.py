@@ -31,9 +31,12 @@ def removals(
         elif program in ("rm", "mv"):
             paths = operands if program == "rm" else operands[:-1]
             yield from ((path, is_certain) for path in _absolute(paths, cwd))
-        elif program == "find" and ("-delete" in words or "rm" in words):
-            is_filtered = any(re.fullmatch(r"-i?(name|path|regex)|-[acm](time|min)", word) for word in words)
-            yield from ((path, is_certain and not is_filtered) for path in _absolute(operands[:1], cwd))
+        elif program == "find" and ("-delete" in words or "rm" in words) and not _is_filtered(words):
+            yield from ((path, is_certain) for path in _absolute(operands[:1], cwd))
+
+
+def _is_filtered(find: Sequence[str]) -> bool:
+    return any(re.fullmatch(r"-i?(name|path|regex)|-[acm](time|min)|-empty", word) for word in find)
 
 
 def _absolute(paths: Sequence[str], cwd: str) -> Iterator[str]:

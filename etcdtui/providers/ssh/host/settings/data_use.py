@@ -52,15 +52,20 @@ def next_place(running: Running) -> DataUse:
     if not data_dir.startswith("/"):
         return DataUse(unread="the data directory of its next start is unknown")
 
-    disposals: list[Disposal] = []
+    service = running.service
+    is_inside = service.contained and not service.is_pod
+    doubt = _doubt(running)
+    disposals = []
     places = []
     for path in map(posixpath.normpath, (data_dir, wal_dir or f"{data_dir}/member/wal")):
         place = _bound(path, running.unit) if mounts is None else host_path(path, mounts)
-        if not place or (mounts and _ANONYMOUS_VOLUME.match(place)):
-            disposals += _end_of_container(running, place or path)
-        is_inside = running.service.contained and not running.service.is_pod
+        is_fleeting = not place or (service.contained and _ANONYMOUS_VOLUME.match(place))
+        if is_fleeting and (cause := _end_of_container(running, path)):
+            disposals.append(Disposal(escape(place or path), cause))
+        elif not place and is_inside and service.container is None:
+            doubt = "its data is in a container that the next start may replace"
         places.append(place or (f"/proc/{running.process.pid}/root{path}" if is_inside else path))
-    return DataUse(places[0], places[1], disposals=tuple(disposals), unread=_doubt(running))
+    return DataUse(places[0], places[1], disposals=tuple(disposals), unread=doubt)
 
 
 def _configured(running: Running) -> tuple[str, str, Mapping[str, str] | None]:
@@ -115,21 +120,18 @@ def _doubt(running: Running) -> str:
     return ""
 
 
-def _end_of_container(running: Running, path: str) -> Iterator[Disposal]:
-    """Yield what removes a path that is on no lasting mount of a container."""
+def _end_of_container(running: Running, path: str) -> str:
+    """Return what removes a path that is on no lasting mount of a container. Empty if nothing is known to."""
     service, container = running.service, running.service.container
     if service.is_pod:
         # Without mounts, the manifest may not have been readable.
-        yield Disposal(
-            escape(path), "the end of its pod, which has no hostPath for it,", bool(service.mounts)
-        )
-    elif container is None:
-        is_new = bool(_CREATES_CONTAINER.search(running.start_text.replace("\\\n", " ")))
-        yield Disposal(escape(path), "its next container, which has no volume for it,", is_new)
-    elif container.is_temporary:
-        yield Disposal(escape(path), "the end of its container, which was started with --rm,")
-    elif container.is_in_memory(path):
-        yield Disposal(escape(path), "the end of the tmpfs in its container")
+        return "the end of its pod, which has no hostPath for it," if service.mounts else ""
+    if container is None:
+        is_new = _CREATES_CONTAINER.search(running.start_text.replace("\\\n", " "))
+        return "the end of its container, which has no lasting volume for it," if is_new else ""
+    if container.is_temporary:
+        return "the end of its container, which was started with --rm,"
+    return "the end of the tmpfs in its container" if container.is_in_memory(path) else ""
 
 
 def requests(place: DataUse, unit: str) -> list[tuple[str, str]]:
