@@ -3,7 +3,7 @@
 import posixpath
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
-from pathlib import PurePosixPath
+from fnmatch import fnmatchcase
 
 _DELETED = " (deleted)"
 
@@ -32,6 +32,11 @@ class Disposal:
     """Such as ``ExecStopPost of etcd.service``."""
     is_certain: bool = True
     """False if a script decides."""
+
+    def includes(self, path: str) -> bool:
+        names = path.split("/")
+        patterns = self.pattern.split("/")
+        return len(patterns) <= len(names) and all(map(fnmatchcase, names, patterns))
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,8 +72,7 @@ class DataUse:
         files = [file.path for file in (self.database, *self.wal) if file is not None]
         files += (posixpath.join(self.wal_dir, posixpath.basename(file.path)) for file in self.wal)
         files.append(f"{self.data_dir}/member/snap/db")
-        paths = [path for file in map(PurePosixPath, files) for path in (file, *file.parents)]
-        return [found for found in self.disposals if any(path.full_match(found.pattern) for path in paths)]
+        return [disposal for disposal in self.disposals if any(map(disposal.includes, files))]
 
     @property
     def is_at_risk(self) -> bool:

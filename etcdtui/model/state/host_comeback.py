@@ -2,7 +2,6 @@
 
 import posixpath
 from collections.abc import Collection, Iterator, Sequence
-from pathlib import PurePosixPath
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, State
 from etcdtui.model.observed.data_use import DataUse, OpenFile
@@ -123,7 +122,7 @@ def _whereabouts(kind: str, file: OpenFile | None, expected: str) -> str:
 
 def _hidden(use: DataUse, missing: Sequence[MissingMount]) -> Obstacle | None:
     for mount in missing:
-        if any(PurePosixPath(path).is_relative_to(mount.point) for path in use.required_mounts):
+        if any(f"{path}/".startswith(f"{mount.point}/") for path in use.required_mounts):
             reason = f"its next start mounts {mount.point} ({mount.declared_in}) over the data in use"
             remedy = f"{_SAVE}; if that disk is no longer used, remove its entry"
             return Obstacle(Lack.DATA, sanitize(reason, 400), remedy)

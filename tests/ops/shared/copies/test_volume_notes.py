@@ -1,6 +1,5 @@
 """A resumed removal leaves its proof on the PVC, unless a review has warned of a loss. The PVC is a fake."""
 
-
 import pytest
 
 from etcdtui.model.notes import Topic, warning
