@@ -36,7 +36,7 @@ class Disposal:
     def includes(self, path: str) -> bool:
         names = path.split("/")
         patterns = self.pattern.split("/")
-        return len(patterns) <= len(names) and all(map(fnmatchcase, names, patterns))
+        return len(patterns) <= len(names) and all(map(fnmatchcase, names, patterns, strict=False))
 
 
 @dataclass(frozen=True, slots=True)
