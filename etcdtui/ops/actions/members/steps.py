@@ -378,7 +378,7 @@ def decommission_step(provider: Provider, node: str, who: OfMember, *, is_undo: 
 
     return Step.of(
         DecommissionNode(node, who.member, who.peer_urls),
-        f"decommission {sanitize(node)} and {planner.removed_data} its data",
+        f"decommission {sanitize(node)}" + ("" if planner.has_volumes else " and archive its data"),
         plan_or(plan, f"decommission {node}"),
         guards=(HoldsNoVote(**who.ref),),
         verify=NodeDecommissioned(node, who.member, who.peer_urls),

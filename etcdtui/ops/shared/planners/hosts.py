@@ -26,8 +26,6 @@ class HostPlanner:
     starts_together = False
     """Whether all nodes start with one call, so that a plan cannot choose their order."""
     stop_order = "the leader is stopped last, so that leadership does not move"
-    removed_data = "archive"
-    """The verb for what happens to the data of a decommissioned node."""
     has_ordinals = False
     """Whether nodes are added and removed only at the end of a sequence."""
     has_volumes = False

@@ -19,7 +19,7 @@ def notes_on_stop_in_place(state: StatefulSetState, node: str) -> tuple[Note, ..
     if etcd.in_order:
         text += ", which blocks rollouts, and later pods are not recreated (OrderedReady)"
     elif not etcd.on_delete:
-        text += ", and a rollout would delete other pods all the same (Parallel): start it before one"
+        text += "; start no rollout, which would delete other pods all the same (Parallel)"
     if state.budgets:
         text += "; it counts as unavailable for the PodDisruptionBudget"
     return (effect(f"the stop of {node} ends if its pod is deleted or evicted"), warning(text))
@@ -35,7 +35,7 @@ def notes_on_removed_volumes(state: StatefulSetState) -> tuple[Note, ...]:
 
     notes = [effect("this plan leaves their PVCs; adding nodes with these names deletes them")]
     if _has_pre_stop_hook(state):
-        notes.append(warning("their preStop hook may erase the data on those PVCs"))
+        notes.append(warning("the preStop hook of a removed pod may erase the data on its PVC"))
     if leaving := [pvc for pod in state.node_names for pvc in _terminating_pvcs(state, pod)]:
         notes.append(warning(f"PVC {name_list(leaving)} is being deleted, and goes with its pod"))
     return tuple(notes)
