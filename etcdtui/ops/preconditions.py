@@ -29,8 +29,8 @@ from etcdtui.ops.actions.members.readiness import (
     check_learner_stays_up,
     check_pods_reach_members,
 )
-from etcdtui.ops.actions.nodes.start_all import check_resumed_start
-from etcdtui.ops.actions.nodes.start_stop import check_keeps_data, check_pod_has_its_turn
+from etcdtui.ops.actions.nodes.start_all import check_start_all
+from etcdtui.ops.actions.nodes.start_stop import check_pod_has_its_turn
 from etcdtui.ops.actions.purge.review import check_purge_is_safe
 from etcdtui.ops.actions.recovery.rebuilt_nodes import check_rebuilt_nodes
 from etcdtui.ops.actions.recovery.salvage import check_salvage_needed
@@ -70,7 +70,6 @@ from etcdtui.ops.arguments.members import (
 from etcdtui.ops.arguments.nodes import (
     DataIsOlder,
     HasDiskSpace,
-    KeepsData,
     KillNode,
     NoCorruptAlarm,
     NodeNotBack,
@@ -159,10 +158,10 @@ from etcdtui.ops.shared.rolling.checks import (
 from etcdtui.ops.shared.rolling.installations import check_shared_binary
 from etcdtui.ops.shared.rolling.removal_marks import check_removal_marks
 from etcdtui.ops.shared.rolling.version_change import check_version_change
+from etcdtui.ops.shared.statefulset.last_used import check_volumes_used_last
 from etcdtui.ops.shared.statefulset.owner_plans import check_not_reverted, check_owner_paused
 from etcdtui.ops.shared.statefulset.startable import (
     check_hold_can_end,
-    check_pods_return,
 )
 from etcdtui.providers.base import Provider
 
@@ -205,7 +204,7 @@ PRECONDITIONS = (
     Precondition("learner-stays-up", (PromoteMember,), check_learner_stays_up, Repeat.BEFORE_STEP),
     Precondition(PodReturns.check, (StopNode, RestartNode, KillNode), check_pod_has_its_turn, Repeat.NEVER),
     Precondition("can-archive", (ArchiveOldData,), check_can_archive, Repeat.NEVER, is_slow=_always),
-    Precondition("one-cluster", (StartNode, StartAll), check_resumed_start, Repeat.NEVER, is_slow=_always),
+    Precondition("one-cluster", (StartNode, StartAll), check_start_all, Repeat.NEVER, is_slow=_always),
     Precondition(ClientsKeepAccess.check, (Reconfigure,), check_kubeadm_ca_is_trusted, Repeat.NEVER),
     # -- by the type of step: these may read the nodes
     Precondition(SameCluster.check, _ALL_STEPS, check_same_member, Repeat.NEVER, is_slow=_always),
@@ -245,7 +244,8 @@ PRECONDITIONS = (
     Precondition("has-quorum", (AddMember, PromoteMember, RemoveMember), check_quorum_returns, Repeat.NEVER),
     Precondition(JoinIsCertain.check, (SetSize, ReplaceVolume), check_pods_join),
     Precondition(PodReturns.check, _ALL_STEPS, check_comeback, is_slow=_always),
-    Precondition(PodReturns.check, _ALL_STEPS, check_pods_return, is_slow=_always),
+    Precondition(DataIsOlder.check, (StartNode, StartAll), check_volumes_used_last,
+                 Repeat.NEVER, is_slow=_always),
     Precondition("hold", _START_PODS, check_hold_can_end, Repeat.NEVER),
     Precondition(OwnerPaused.check, _ALL_STEPS, check_owner_paused, Repeat.NEVER),
     Precondition(OwnerReverted.check, _ALL_STEPS, check_not_reverted, Repeat.BEFORE_STEP),
@@ -265,7 +265,6 @@ PRECONDITIONS = (
                  Repeat.ONLY_BEFORE_STEP, is_live=True),
     Precondition(QuorumAfterLoss.check, (QuorumAfterLoss,), check_quorum_after_loss,
                  Repeat.ONLY_BEFORE_STEP, is_live=True),
-    Precondition(KeepsData.check, (KeepsData,), check_keeps_data, Repeat.BEFORE_STEP, is_live=True),
     Precondition(OthersHealthy.check, (OthersHealthy,), check_others_healthy,
                  Repeat.ONLY_BEFORE_STEP, is_live=True),
     Precondition(CanLead.check, (CanLead,), check_can_lead, Repeat.ONLY_BEFORE_STEP, is_live=True),

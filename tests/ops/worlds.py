@@ -68,10 +68,9 @@ _ATTRIBUTES = {
 _NOTHING_TO_REPORT = {
     None: "blank_node obstacle plan_start_dependencies proposal require_channels require_hosts "
     "require_kubelet require_root save_records",
-    "": "archive_path leaving_reason read_note reverted_reason separate_wal_dir shared_api_endpoint "
-    "template_problem",
+    "": "archive_path leaving_reason read_note reverted_reason separate_wal_dir shared_api_endpoint",
     False: "deletes_volumes",
-    (): "creation_problems end_plan in_place_notes known_records managers missing_objects "
+    (): "end_plan in_place_notes known_records managers "
     "missing_tools planned_nodes reclaim_notes revert_warnings tasks_after_move tasks_after_removal "
     "tasks_to_keep",
 }
@@ -129,9 +128,6 @@ class OrchestratedProvider(ManagingProvider, stubs(Pods, Replicas, Volumes, Budg
 
     timeouts = POD_TIMEOUTS
     orchestration = property(lambda self: Orchestration(*[self] * len(Orchestration._fields)))
-
-    def loss_reason(self, node: str) -> str:
-        return ""
 
     def return_blocked_reason(self, node: str) -> str:
         return ""

@@ -21,6 +21,7 @@ from etcdtui.model.kubernetes.statefulset import (
 )
 from etcdtui.model.leftovers import VOLUME
 from etcdtui.model.next_step import recovery_command
+from etcdtui.model.state.comeback import Obstacle, Origin
 from etcdtui.model.state.events import Severity
 from etcdtui.model.state.quorum import is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import duration, name_list, plural, sanitize
@@ -68,10 +69,11 @@ def drift(workloads: Sequence[StatefulSet], state: ClusterState, now: float) -> 
             *_crash_loops(workload, state),
             *_stuck_pods(workload, now),
             *_pvc_problems(workload, state),
+            *_comebacks(workload),
             *_new_pvcs(workload, state, now),
             *_absent_pods(workload, state),
             *leftovers.in_statefulset(workload, state),
-            *_unsafe_setup(workload),
+            *_autoscaler(workload),
             *_outdated_pods(workload),
             *(_budgets(workload) if len(workloads) == 1 else ()),
         )
@@ -232,7 +234,7 @@ def _stuck_pods(workload: StatefulSet, now: float) -> Iterator[Finding]:
 
 
 def _pvc_problems(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]:
-    """Report unusable PVCs, and PVCs of removed members, which a new pod with the same name would reuse."""
+    """Report unbound PVCs, and PVCs of removed members, which a new pod with the same name would reuse."""
     for pvc, pod, phase, _ in workload.claims:
         if pvc in workload.foreign_claims and not _is_healthy(state, pod):
             text = f"PVC {pvc} holds the data of another cluster, which may have accepted writes"
@@ -252,20 +254,33 @@ def _pvc_problems(workload: StatefulSet, state: ClusterState) -> Iterator[Findin
                 remove = Command("cleanup").with_option("remove", VOLUME.name)
                 step = run("to compare its data with the cluster and delete it now, run", remove)
                 yield warning(Code.PVC_LEFT_OVER, text, manual=step)
-        elif phase == "Missing":
-            text = f"{pod} runs without PVC {pvc}"
-            yield _of_pod(Code.PVC_LOST, pod, text, "replace-member")
-        elif phase == "Terminating":
-            text = f"PVC {pvc} is being deleted: its data will be lost when pod {pod} terminates"
-            text += f", {_UNLESS_RETAINED}"
-            yield _of_pod(Code.PVC_LOST, pod, text, "replace-member")
-        elif phase == "Lost":
-            text = f"PVC {pvc} has lost its volume"
-            yield _of_pod(Code.PVC_LOST, pod, text, "replace-member")
         elif phase == "Pending":
             yield warning(
                 Code.PVC_UNBOUND, f"PVC {pvc} is not bound", manual="check its events and StorageClass"
             )
+
+
+def _comebacks(workload: StatefulSet) -> Iterator[Finding]:
+    """Report what a node drain or an update would do to the pods. A review refuses for the same reasons."""
+    hindered: dict[Obstacle, list[str]] = {}
+    for pod, comeback in workload.comebacks.items():
+        for obstacle in comeback.obstacles:
+            hindered.setdefault(obstacle, []).append(pod)
+
+    for obstacle, pods in hindered.items():
+        reason = sanitize(obstacle.reason, 400)
+        # The reason why a pod already fails is a cause, and a failing rollout has its own finding.
+        working = [pod for pod in pods if workload.pods[pod].ready]
+        if obstacle.origin is Origin.CLAIM:
+            yield _of_pod(Code.PVC_LOST, pods[0], reason, "replace-member")
+        elif obstacle.origin is Origin.EPHEMERAL:
+            text = f"{pods[0]}: {reason}; a node drain or an update would delete it"
+            yield _of_pod(Code.EPHEMERAL_DATA, pods[0], text)
+        elif working and obstacle.origin not in (Origin.ROLLOUT, Origin.COLD_START, Origin.UNREAD):
+            is_service = obstacle.origin is Origin.SERVICE
+            code = Code.POD_NAMES_UNRESOLVED if is_service else Code.POD_WOULD_NOT_RETURN
+            text = f"{name_list(working)} would not come back after a node drain or an update: {reason}"
+            yield warning(code, text, about=working, manual=sanitize(obstacle.remedy, 400))
 
 
 def _is_healthy(state: ClusterState, pod: str) -> bool:
@@ -316,11 +331,7 @@ def _absent_pods(workload: StatefulSet, state: ClusterState) -> Iterator[Finding
             yield warning(Code.POD_STOPPED, f"{name} is stopped: start it", Remedy("start-all"), about=[name])
 
 
-def _unsafe_setup(workload: StatefulSet) -> Iterator[Finding]:
-    """Report a data directory that would be lost with its pod, and an autoscaler."""
-    if why := workload.ephemeral_reason:
-        pod = workload.wanted[0]
-        yield _of_pod(Code.EPHEMERAL_DATA, pod, f"{pod}: {why}; a node drain or an update would delete it")
+def _autoscaler(workload: StatefulSet) -> Iterator[Finding]:
     if workload.autoscaler is not None:
         scaler, advice = workload.autoscaler
         text = f"{scaler}, but ignores etcd membership: it stops voters and adds idle pods: {advice}"

@@ -4,9 +4,12 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from etcdtui.model.cluster import RunState
+from etcdtui.model.state.comeback import Comeback
 from etcdtui.model.unknown import Presence
 from etcdtui.suggestions import CURRENT_CONTEXT, Kubectl
 
+CLAIM = "persistentVolumeClaim"
+"""The source field of a volume that is a PVC."""
 INVALID_IMAGE = "InvalidImageName"
 HALTED_SUFFIX = "::halted-by-etcdtui"
 """Makes a pod's image name invalid, so that the kubelet cannot run its container."""
@@ -42,6 +45,11 @@ class PodState(NamedTuple):
     created_at: float = 0.0
     started_at: float = 0.0
     """The Unix time since which etcd's container runs, or 0."""
+
+    @property
+    def is_unplaced(self) -> bool:
+        """Whether it still waits for a Kubernetes node."""
+        return self.run_state is RunState.STARTING and not self.machine
 
     def is_in_first_start(self, when: float) -> bool:
         """Return whether etcd has never failed in this pod, and had no time to respond by a Unix time."""
@@ -114,7 +122,7 @@ class StatefulSet(NamedTuple):
     """None without permission to list them."""
     autoscaler: tuple[str, str] | None
     """Its description, and how to disable it."""
-    ephemeral_reason: str
+    comebacks: Mapping[str, Comeback]
     deletion_reason: str
     has_gate: bool = False
     is_rollout_suspended: bool = False

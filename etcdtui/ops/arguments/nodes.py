@@ -107,6 +107,7 @@ class QuorumAfterLoss(Loss, frozen=True):
 
 class KeepsData(Loss, frozen=True, kw_only=True):
     check = "keeps-data"
+    traits = Trait.NO_LONGER_LISTED
     reason: str
 
 

@@ -27,6 +27,7 @@ from etcdtui.model.kubernetes.pods import Pod
 from etcdtui.model.location import Location
 from etcdtui.model.observed.surroundings import public_variables
 from etcdtui.model.state.advertised import is_loopback
+from etcdtui.model.state.comeback import Comeback
 from etcdtui.model.state.dependents import Dependent
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import sanitize
@@ -59,7 +60,9 @@ from etcdtui.providers.settings.node_config import NodeConfig
 lazy from etcdtui.etcd.rpc import dial
 lazy from etcdtui.providers.certs.layout import TlsLayout
 lazy from etcdtui.providers.kube.set_parts import SetParts
+lazy from etcdtui.providers.kube.statefulset.observe.comeback import judge_all, polled_evidence
 lazy from etcdtui.providers.kube.statefulset.observe.pod_evidence import read_pods
+lazy from etcdtui.providers.kube.statefulset.pods.comebacks import read_evidence
 lazy from etcdtui.providers.kube.statefulset.settings.tls_files import read_layout
 
 FOLLOW_IDLE_TIMEOUT = 3600.0
@@ -463,6 +466,8 @@ class KubeProvider(KubePods):
             tls_layout=self.tls_layout,
             dependents=self.dependents,
             pods=self.read_pods,
+            comebacks=self.comebacks,
+            polled_comebacks=self.polled_comebacks,
             # Looking up a method would import its part now.
             running_settings=lambda node: settings.running_settings(node),
             try_settings=lambda node, changes: settings.try_settings(node, changes),
@@ -503,6 +508,26 @@ class KubeProvider(KubePods):
     def read_pods(self) -> Mapping[str, Pod]:
         providers = self.siblings.all() if self.siblings.found else [self]
         return {name: pod for provider in providers for name, pod in read_pods(provider).items()}
+
+    def comebacks(
+        self, names: Sequence[str], state: ClusterState, *, may_try: bool = True
+    ) -> Mapping[str, Comeback]:
+        found: dict[str, Comeback] = {}
+        for owner, pods in self._by_owner(names).items():
+            found |= judge_all(read_evidence(owner, pods, state, may_try=may_try), pods)
+        return found
+
+    def polled_comebacks(self, names: Sequence[str], state: ClusterState) -> Mapping[str, Comeback]:
+        found: dict[str, Comeback] = {}
+        for owner, pods in self._by_owner(names).items():
+            found |= judge_all(polled_evidence(owner.state(), state), pods)
+        return found
+
+    def _by_owner(self, names: Sequence[str]) -> dict[KubeProvider, list[str]]:
+        owned: dict[KubeProvider, list[str]] = {}
+        for name in names:
+            owned.setdefault(self.siblings.of(name), []).append(name)
+        return owned
 
     def local_tls(self) -> TlsPaths | None:
         return self.profile.tls
@@ -559,8 +584,11 @@ class KubeProvider(KubePods):
         workloads[0] = replace(workloads[0], notes=(*workloads[0].notes, *self.siblings.forbidden))
         # If the pods are on several machines, the poll already shows that there are others.
         is_on_one = len({node.machine for node in state.nodes} - {""}) == 1 and len(state.voters) > 1
+        comebacks = self.comebacks(
+            [pod for workload in workloads for pod in workload.pods], state, may_try=False
+        )
         return (
-            *drift(list(collect_facts(workloads, state, failures)), state, time.time()),
+            *drift(list(collect_facts(workloads, state, failures, comebacks)), state, time.time()),
             *(placement(state, self.own.machines.schedulable()) if is_on_one else ()),
         )
 

@@ -20,14 +20,6 @@ if TYPE_CHECKING:
     from etcdtui.providers.parts.nodes import NewNode
 
 
-class Denial(NamedTuple):
-    reason: str
-    """Untrusted text."""
-    is_certain: bool
-    """Whether it is known to apply to the controller too."""
-    remedy: str = "change the policy, the quota or the template"
-
-
 class Pods(Protocol):
     def stop_blocked_reason(self, node: str) -> str:
         """Return the reason a node cannot be scaled away, with an alternative; empty if it can."""
@@ -59,20 +51,11 @@ class Pods(Protocol):
     def plan_start_all(self) -> Operation:
         """Start as many nodes as there were before `plan_stop_all`."""
 
-    def loss_reason(self, node: str) -> str:
-        """Return the reason a node may lose its data when it stops; empty if the data persists."""
-
     def return_blocked_reason(self, node: str) -> str:
         """Return the reason the orchestrator would not restart a node that stops now; empty if it would."""
 
-    def creation_problems(self, nodes: Sequence[str], image: str = "") -> tuple[Denial | Unknown, ...]:
-        """Find out with a dry run whether these nodes could be created again, with `image` if it is given."""
-
-    def missing_objects(self, nodes: Sequence[str]) -> tuple[Denial | Unknown, ...]:
-        """Find the Secrets and other objects that are gone, although these nodes need them to start."""
-
-    def template_problem(self, node: str) -> str:
-        """Return the reason a working node would come back with a broken template; else empty."""
+    def admits_image(self, node: str, image: str) -> bool:
+        """Find out with a dry run whether a node could be created again with another image."""
 
     def leaving_reason(self, node: str) -> str:
         """Return the reason a node is about to stop, from a new read; else empty. Raises ProviderError."""

@@ -221,6 +221,8 @@ class Inspector(NamedTuple):
     """Like `inspect_data`, but fails instead of creating that pod."""
     comebacks: Callable[[Sequence[str], ClusterState], Mapping[str, Comeback]] | None = None
     """Whether each of these nodes would come back after a stop. A failed read is part of the answer."""
+    polled_comebacks: Callable[[Sequence[str], ClusterState], Mapping[str, Comeback]] | None = None
+    """The part of `comebacks` that needs no request, for the fixes of a diagnosis."""
     dependents: Callable[[str], tuple[Dependent, ...]] | None = None
     """Finds the known clients of the node's member, and checks their readiness now."""
     api_client: Callable[[str], ApiClient | None] | None = None

@@ -1,11 +1,14 @@
 """Turns a flat provider into parts."""
 
+from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager
 from functools import partial
 from typing import Any, NoReturn, cast
 
 from etcdtui.errors import NotOffered
 from etcdtui.etcd.api import EtcdWriter
+from etcdtui.model.state.comeback import Comeback, Lack, Obstacle, Origin
+from etcdtui.model.unknown import Unknown
 from etcdtui.providers.base import POD_TIMEOUTS, STOP_TIMEOUT, Provider
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.parts.orchestration import Orchestration
@@ -34,9 +37,9 @@ _PAIRS = {
 _OPTIONAL: dict[str, object] = {
     **dict.fromkeys(("plan_restart", "blank_node", "require_kubelet", "require_root", "require_hosts")),
     "obstacle": None,
-    **dict.fromkeys(("managers", "creation_problems", "missing_objects"), ()),
+    "managers": (),
     **dict.fromkeys(("is_held", "unlock_records", "deletes_volumes", "locate_replaced"), False),
-    **dict.fromkeys(("reverted_reason", "leaving_reason", "template_problem"), ""),
+    **dict.fromkeys(("reverted_reason", "leaving_reason"), ""),
     **dict.fromkeys(("archive_path", "read_note"), ""),
     **dict.fromkeys(("plan_stage_restore", "plan_unstage_restore", "plan_fence"), Operation("", str)),
     "expect_exit": None,
@@ -103,6 +106,15 @@ class _Part:
         raise NotOffered(f"{self._flat.name}: {self._flat.kind} providers cannot manage nodes without {name}")
 
 
+def _comebacks(loss_reason: Callable[[str], str], nodes: Sequence[str], _: object) -> dict[str, Comeback]:
+    comebacks = dict.fromkeys(nodes, Comeback("the provider reports that the data persists"))
+    for node in nodes:
+        if why := loss_reason(node):
+            loss = Obstacle(Lack.DATA, why, "replace the member instead", origin=Origin.EPHEMERAL)
+            comebacks[node] = Comeback(Unknown(why), (loss,))
+    return comebacks
+
+
 class Adapted(Provider):
     """A flat provider. It has each part whose main method it implements."""
 
@@ -118,6 +130,9 @@ class Adapted(Provider):
         self.inspector = Inspector(**reads)._replace(
             logs=part.having("log_tail"), needs_helper_pod=traits(flat).has_volumes
         )
+        if loss_reason := part.find("loss_reason"):
+            ask = partial(_comebacks, loss_reason)
+            self.inspector = self.inspector._replace(comebacks=ask, polled_comebacks=ask)
         self.lifecycle = part.having("plan_start", "plan_stop")
         self.locking = part.having("lock_nodes")
         self.provisioning = part.having("plan_prepare")

@@ -135,8 +135,11 @@ def test_pod_with_ephemeral_data_is_not_stopped_without_an_override(place: Place
         console.ready(3)
         before = {name: pod["metadata"]["uid"] for name, pod in place.pods().items()}
         for action in ("stop-all", "rolling-restart"):
-            with pytest.raises(EtcdtuiError, match="the data is lost with the pod"):
-                console.prepare(action)
+            verdicts = console.session.verdicts(console.prepare(action))
+            (refusal,) = (
+                verdict for verdict in verdicts if "the data is lost with the pod" in verdict.reason
+            )
+            assert not refusal.yields_to_consent
         for action, node in (("restart-node", "etcd-0"), ("kill-node", "etcd-1"), ("stop-node", "etcd-2")):
             result = console.session.execute(console.prepare(action, node))
             assert (result.outcome, result.overridable) == (Outcome.REFUSED, True), result.message

@@ -27,7 +27,7 @@ def remedies(pod, *, is_member=True):
         name="n", namespace="shop", wanted=list(pods), stopped=[] if pod else ["n3"], scaled_away={},
         unread=(), pods=pods, member_pods=members, failures={}, self_joining=(), retrying=(),
         foreign_claims=(), outdated=(), partition=0, claims=claims, budgets=None, autoscaler=None,
-        ephemeral_reason="", deletion_reason="",
+        comebacks={}, deletion_reason="",
     )  # fmt: skip
     return {finding.remedy for finding in drift([workload], state, NOW)}
 

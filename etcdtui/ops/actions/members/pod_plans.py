@@ -44,7 +44,6 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, Done, executor
 from etcdtui.ops.engine.plan import AnyCheck, Check, Step, checks, wait_step
 from etcdtui.ops.shared.maintenance.compare import compare_step
-from etcdtui.ops.shared.nodes import steps as nodes
 from etcdtui.ops.shared.rolling import steps as rolling_steps
 from etcdtui.ops.shared.rolling.checks import is_healthy
 from etcdtui.providers.base import Provider
@@ -215,7 +214,7 @@ def _shrink(
         size -= 1
         row = rows.get(name)
         node = nodes_by_name[name]
-        if numbered.replicas.registers_itself(name) and not node.unreachable:
+        if _leaves_before_member(provider, node):
             removal = _scripted_removal_steps(provider, state, row, node, size, exclude)
         elif row is not None and row.member is not None:
             removal = members_steps.removal_steps(provider, state, row, row.member, exclude)
@@ -235,10 +234,22 @@ def _shrink(
     steps += [*completions, *budget.sized_for(size), *(_resized_steps(provider, size) if going else ())]
     deleted = warning("the PVCs of removed nodes will be deleted")
     notes: Notes = (
-        "nodes are removed in reverse ordinal order, each after its member is gone from the member list",
+        *_order_notes(provider, [nodes_by_name[name] for name in going]),
         *([deleted] if ScaleOptions.of(request).delete_data else numbered.pods.removal_notes()),
     )
     return ScalingSteps(steps, notes, removed=(*(row.name for row in without_node), *going), dangerous=True)
+
+
+def _leaves_before_member(provider: Provider, node: Node) -> bool:
+    """The pod's scripts would add its member again."""
+    return orchestrated(provider).replicas.registers_itself(node.name) and not node.unreachable
+
+
+def _order_notes(provider: Provider, going: Sequence[Node]) -> Notes:
+    if scripted := [node.name for node in going if _leaves_before_member(provider, node)]:
+        text = f"the scripts of {join_names(scripted)} change the member list"
+        return (f"{text}, so each of these pods is deleted before its member is known to be gone",)
+    return ("pods are removed from the highest ordinal down, each after its member",) if going else ()
 
 
 def _may_linger(provider: Provider, row: EndpointRow | None) -> bool:
@@ -413,11 +424,10 @@ def _replacement(request: Request, row: EndpointRow, new_node: NewNode) -> list[
 
 def _volume_guards(request: Request, row: EndpointRow, node: str) -> tuple[Check, ...]:
     """Return the guards against deleting data that the other members do not have."""
-    guards = nodes.kept_data(request.provider, row, row.node) if row.node and row.member else ()
     reason = orchestrated(request.provider).replicas.foreign_data_reason(node)
     if not reason and (status := row.reading.answer) is not None and not request.state.is_ours(status):
         reason = f"{node} runs another cluster ({status.cluster_id:x}), which may have accepted writes"
-    return checks(*guards, *([DataIsOlder(node, sanitize(reason), loses_data=True)] if reason else []))
+    return checks(DataIsOlder(node, sanitize(reason), loses_data=True)) if reason else ()
 
 
 def _rejoin_steps(request: Request, new_node: NewNode) -> list[Step]:

@@ -199,7 +199,7 @@ def _voter_data(request: Request, known: Mapping[str, StoredData]) -> dict[str, 
     return held
 
 
-def check_resumed_start(facts: Facts) -> Answers:
+def check_start_all(facts: Facts) -> Answers:
     """Compare the data of the nodes that `start-all` starts."""
     if not facts.plan.performs(START_ALL.id):
         return

@@ -13,7 +13,6 @@ from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.waivers import Risk
 from etcdtui.ops.actions.nodes import manual_start
 from etcdtui.ops.arguments.nodes import (
-    KeepsData,
     KillNode,
     MemberDown,
     NodeNotBack,
@@ -30,21 +29,18 @@ from etcdtui.ops.arguments.recovery import (
     UnarchiveData,
 )
 from etcdtui.ops.engine.action import Action, Reach, Request, Scope, make_plan, target
-from etcdtui.ops.engine.answers import Lift, Refusal
+from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.engine.cancelling import stopped_nodes
 from etcdtui.ops.engine.node_text import node_detail
 from etcdtui.ops.engine.plan import Plan, Step, checks
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.safety.transition import is_down
-from etcdtui.ops.shared.checks.quorum import lost_rows
 from etcdtui.ops.shared.nodes import pods
 from etcdtui.ops.shared.nodes.data_checks import awaits_kubelet, check_start, check_votes
 from etcdtui.ops.shared.nodes.own_etcd import require_own_etcd
 from etcdtui.ops.shared.nodes.read_ahead import reads_for_restart, reads_for_start, reads_for_stop
 from etcdtui.ops.shared.nodes.steps import (
-    REPLACE,
     Pair,
-    kept_data,
     loss,
     member_of,
     restart_step,
@@ -59,19 +55,6 @@ from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import lifecycle_of
 from etcdtui.providers.offline.data_dir import largest
 from etcdtui.suggestions import Command, is_plain_word
-
-
-def check_keeps_data(facts: Facts) -> Answers:
-    """Refuse to stop nodes that may lose their data. Can be overridden if the others form a quorum."""
-    args = facts.arguments(KeepsData)
-    state = facts.state
-    after = after_losing(state, lost_rows(args, state))
-
-    if state.members_known and after.has_quorum:
-        yield Refusal(args.reason, Lift.WAIVER)
-    else:
-        text = f"{args.reason}; {after.healthy} of {after.voters} voters would keep their data"
-        yield Refusal(f"{text}, quorum is {after.quorum}")
 
 
 def stopped_first(plan: Plan, state: ClusterState, provider: Provider) -> Plan:
@@ -105,7 +88,7 @@ def leadership_sentence(row: EndpointRow) -> str:
         return f"{name} is the leader: on SIGTERM it transfers leadership before it exits"
     if row.state is State.LEARNER:
         return f"{name} is a learner: quorum and leader do not change"
-    return f"{name} is not the leader: the leader does not change"
+    return f"{name} is not the leader"
 
 
 def budget_note(state: ClusterState, row: EndpointRow, then: str = "then") -> Note:
@@ -227,13 +210,12 @@ def plan_stop_node(request: Request) -> Plan:
         # In a restart loop, the state changes between the review and the step.
         *([] if node.is_restarting or node.container else [NodeRunning(node.name)]),
         loss([(row, node)], "stopping"),
-        *kept_data(request.provider, row, node, REPLACE),
     )
 
     consequences: Notes = (
         budget_note(request.state, row),
         routine(leadership_sentence(row)),
-        *(in_place or [routine(f"{sanitize(node.name)} stays stopped until it is started")]),
+        *in_place,
         _start_again(request.state, [node]),
     )
     steps = (stop_step(request.provider, row, node, guards),)
@@ -322,6 +304,8 @@ def _election_sentence(state: ClusterState, row: EndpointRow) -> str:
         return (
             f"{sanitize(row.name)} is the leader: writes stop for about a second until a new one is elected"
         )
+    if state.leader_id is None or not after_losing(state, [row]).has_quorum:
+        return f"{sanitize(row.name)} is not the leader"
     return f"{sanitize(row.name)} is not the leader: no election is needed"
 
 
@@ -361,7 +345,6 @@ def plan_kill_node(request: Request) -> Plan:
         guards=(
             NodeRunning(node.name),
             loss([(row, node)], "killing"),
-            *kept_data(provider, row, node, REPLACE),
         ),
         verify=MemberDown(node.name, member_of(row), node.pid, node.run),
         verify_timeout=provider.timeouts.kill,
@@ -412,7 +395,6 @@ def plan_stop_all(request: Request) -> Plan:
             f"{sanitize(state.name)} rejects reads and writes until a quorum runs again", topic=Topic.OUTAGE
         ),
         routine(planner.stop_order),
-        routine("data directories are not changed"),
         _start_again(state, state.nodes),
     )
     names = name_list(node.name for _, node in pairs)

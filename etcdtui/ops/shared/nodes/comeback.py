@@ -1,48 +1,68 @@
 """Keeps a plan from stopping a node that would not come back, with its data, into this cluster."""
 
+from collections.abc import Mapping, Sequence
+
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.state.comeback import Lack, Obstacle
+from etcdtui.model.state.comeback import Lack, Obstacle, Origin
 from etcdtui.model.state.quorum import after_losing
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.arguments.members import ReplaceVolume
 from etcdtui.ops.arguments.nodes import KeepsData
 from etcdtui.ops.engine.answers import Check, Lift, Refusal
 from etcdtui.ops.engine.assurances import Assurance, Stake
+from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts, optional
 from etcdtui.ops.engine.stakes import nodes_at_stake
+from etcdtui.ops.shared.statefulset.avoided import is_avoided
 
 
 def check_comeback(facts: Facts) -> Answers:
-    """Ask about each node that the steps stop."""
-    ask = facts.provider.inspector.comebacks
-    names = nodes_at_stake(facts.steps, Stake.STOP, facts.state)
-    if ask is None or not names or facts.is_diagnosis:
+    """Ask about each node that the steps stop, or create again with an empty volume."""
+    inspector = facts.provider.inspector
+    ask = inspector.polled_comebacks if facts.is_diagnosis else inspector.comebacks
+    stopped = nodes_at_stake(facts.steps, Stake.STOP, facts.state)
+    replaced = (step.node for step in all_args(facts.steps, ReplaceVolume))
+    names = list(dict.fromkeys((*stopped, *replaced)))
+    if ask is None or not names or facts.plan.removes_cluster:
         return
 
     hindered: dict[Obstacle, list[str]] = {}
-    for name, comeback in ask(names, facts.state).items():
+    comebacks = ask(names, facts.state)
+    for name, comeback in comebacks.items():
         yield Assurance(Stake.STOP, name, comeback.keeps_data)
-        yield from map(optional, comeback.unread)
         for obstacle in comeback.obstacles:
-            hindered.setdefault(obstacle, []).append(name)
+            if not is_avoided(obstacle, name, facts):
+                hindered.setdefault(obstacle, []).append(name)
 
-    wiped = [name for obstacle, nodes in hindered.items() if obstacle.lack is Lack.DATA for name in nodes]
+    yield from map(optional, dict.fromkeys(fact for found in comebacks.values() for fact in found.unread))
+    losses = {obstacle: nodes for obstacle, nodes in hindered.items() if obstacle.lack is Lack.DATA}
+    yield from _refuse_losses(losses, facts.state)
     for obstacle, nodes in hindered.items():
-        if obstacle.lack is Lack.DATA:
-            yield _refuse_loss(obstacle, nodes, wiped, facts.state)
-            continue
-
-        text = sanitize(f"{name_list(nodes)} would not come back: {obstacle.reason}", 700)
-        # The operator may want a node stopped although it cannot start.
-        if obstacle.is_certain and facts.plan.has(Trait.STARTS | Trait.RESTARTS):
-            yield Refusal(text, hint=f"nothing was stopped; {obstacle.remedy} first")
-        else:
-            yield Refusal(f"{text}; {obstacle.remedy} first", Lift.WAIVER, subjects=tuple(nodes))
+        if obstacle not in losses:
+            yield _refuse_stop(obstacle, nodes, facts)
 
 
-def _refuse_loss(obstacle: Obstacle, nodes: list[str], wiped: list[str], state: ClusterState) -> Refusal:
+def _refuse_losses(losses: Mapping[Obstacle, Sequence[str]], state: ClusterState) -> Answers:
     """A waiver is enough if the other voters keep a quorum, because they then have all writes."""
-    rows = [row for row in map(state.row_of_node, wiped) if row is not None]
-    lift = Lift.WAIVER if state.members_known and after_losing(state, rows).has_quorum else Lift.DATA_LOSS
-    text = f"the data of {name_list(nodes)} would be lost: {obstacle.reason}; {obstacle.remedy}"
-    return Refusal(sanitize(text, 700), lift, check=Check(KeepsData.check), subjects=tuple(nodes))
+    rows = [row for nodes in losses.values() for row in map(state.row_of_node, nodes) if row is not None]
+    is_covered = state.members_known and after_losing(state, rows).has_quorum
+
+    for obstacle, nodes in losses.items():
+        lift = Lift.WAIVER
+        if not is_covered:
+            # Without any volume, not even a restore brings the cluster back.
+            lift = Lift.REPAIR if obstacle.origin is Origin.EPHEMERAL else Lift.DATA_LOSS
+        verb = "would" if obstacle.is_certain else "may"
+        text = f"the data of {name_list(nodes)} {verb} be lost: {obstacle.reason}; {obstacle.remedy}"
+        yield Refusal(sanitize(text, 700), lift, check=Check(KeepsData.check), subjects=tuple(nodes))
+
+
+def _refuse_stop(obstacle: Obstacle, nodes: Sequence[str], facts: Facts) -> Refusal:
+    verb = "would" if obstacle.is_certain else "may"
+    text = sanitize(f"{name_list(nodes)} {verb} not come back: {obstacle.reason}", 700)
+    remedy = sanitize(obstacle.remedy, 400)
+    # The operator may want a node stopped although it cannot start.
+    if obstacle.is_certain and facts.plan.has(Trait.STARTS | Trait.RESTARTS):
+        return Refusal(text, hint=f"nothing was stopped; first {remedy}")
+    return Refusal(f"{text}; first {remedy}", Lift.WAIVER, subjects=tuple(nodes))

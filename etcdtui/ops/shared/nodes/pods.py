@@ -5,11 +5,6 @@ from etcdtui.model.notes import Note
 from etcdtui.providers.base import Provider
 
 
-def loss_reason(provider: Provider, node: str) -> str:
-    """Return the reason why a node may lose its data when it stops; empty if the data persists."""
-    return provider.orchestration.pods.loss_reason(node) if provider.orchestration is not None else ""
-
-
 def stop_notes(provider: Provider, node: str) -> tuple[Note, ...]:
     """Return the notes on a pod that is stopped in place. Raises UsageError if it cannot be stopped alone."""
     if provider.orchestration is None:

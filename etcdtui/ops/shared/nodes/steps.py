@@ -3,13 +3,11 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from etcdtui.errors import CannotPlan
 from etcdtui.model.cluster import EndpointRow, Node, RunState
 from etcdtui.model.notes import StepResult
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.cluster import ClusterHealthy
 from etcdtui.ops.arguments.nodes import (
-    KeepsData,
     MemberDown,
     MemberHealthy,
     NodeRunState,
@@ -28,7 +26,6 @@ from etcdtui.ops.arguments.recovery import (
 from etcdtui.ops.arguments.rolling import Restarted
 from etcdtui.ops.engine.executors import Context, execute
 from etcdtui.ops.engine.plan import AnyCheck, Check, Step, checks
-from etcdtui.ops.shared.nodes import pods
 from etcdtui.ops.shared.nodes.data_checks import StartCheck
 from etcdtui.ops.shared.nodes.executors import plan_stop_all
 from etcdtui.providers.base import STOP_TIMEOUT, Provider
@@ -59,28 +56,6 @@ def loss(rows: Sequence[tuple[EndpointRow | None, Node]], doing: str) -> Check:
     """Return the quorum guard for nodes and members that go down together."""
     members = tuple(member for row, _ in rows if (member := member_of(row)) is not None)
     return Check.of(QuorumAfterLoss(members, tuple(node.name for _, node in rows), doing))
-
-
-def kept_data(provider: Provider, row: EndpointRow | None, node: Node, way: str = "") -> tuple[Check, ...]:
-    """Return a guard against stopping a node that may lose its data, or no guard if the data persists.
-
-    Args:
-        way: the recommended alternative.
-    """
-    if not (why := pods.loss_reason(provider, node.name)):
-        return ()
-    members = () if (member := member_of(row)) is None else (member,)
-    reason = "; ".join(filter(None, (f"{sanitize(node.name)}: {why}", way)))
-    return checks(KeepsData(members, (node.name,), reason=reason))
-
-
-REPLACE = "replace the member instead"
-
-
-def require_kept_data(provider: Provider, node: Node) -> None:
-    """Raise CannotPlan if a restart may lose the node's data."""
-    if why := pods.loss_reason(provider, node.name):
-        raise CannotPlan(f"{sanitize(node.name)}: {why}; {REPLACE}")
 
 
 def start_step(
@@ -160,17 +135,12 @@ def restart_step(
 
     Args:
         verify: a different verification, used by plans that also restart other nodes.
-
-    Raises CannotPlan if `verify` is given and a restart loses the node's data, because such a plan would
-    wipe one member after another.
     """
-    if verify is not None:
-        require_kept_data(provider, node)
     return Step.of(
         RestartNode(node.name, node.run),
         f"restart {sanitize(node.name)}",
         lifecycle_of(provider).plan_restart(node.name) or "",
-        guards=(*guards, *kept_data(provider, row, node, REPLACE)),
+        guards=guards,
         verify=verify or Restarted(node.name, member_of(row), node.run),
         verify_timeout=RENEW_TIMEOUT,
     )

@@ -10,7 +10,7 @@ from etcdtui.ops.arguments.nodes import NodesDown, StopAll
 from etcdtui.ops.arguments.recovery import DryRunRestore, NodesRunning, NodesStopped
 from etcdtui.ops.engine.executors import Context
 from etcdtui.ops.engine.plan import Check, Step
-from etcdtui.ops.shared.nodes.steps import Pair, require_kept_data, start_all_step, stop_all_step
+from etcdtui.ops.shared.nodes.steps import Pair, start_all_step, stop_all_step
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import lifecycle_of, provisioning_of
 from etcdtui.providers.operation import Operation, joined
@@ -53,10 +53,9 @@ class StatefulSetPlanner:
     # -- settings, files and versions ------------------------------------------------------
 
     def calls_around_edit(self, state: ClusterState, name: str, /) -> tuple[list[Operation], list[Operation]]:
-        """Refuses a pod that loses its data or its member when it is deleted."""
+        """Refuses a pod that loses its member when it is deleted."""
         if (node := state.node(name)) is None:
             return [], []
-        require_kept_data(self.provider, node)
         return [], [joined([lifecycle_of(self.provider).plan_restart(node.name) or ""])]
 
     def restart_with_edit(

@@ -8,7 +8,7 @@ import pytest
 from etcdtui.errors import GuardRefused, NodeError, NotOffered
 from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.model.notes import Topic
-from etcdtui.ops.actions.nodes.start_all import check_resumed_start
+from etcdtui.ops.actions.nodes.start_all import check_start_all
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Mode, Plan
 from etcdtui.ops.shared.nodes.data_checks import StartCheck, check_votes
@@ -179,7 +179,7 @@ class Together(OrchestratedProvider):
 def together(state: ClusterState, provider: Together, mode: Mode = Mode.FRESH) -> Plan:
     """Return the reviewed plan that starts all pods."""
     plan = replace(planned(state, provider), mode=mode)  # type: ignore[arg-type]
-    return reviewed(plan, Request(state, provider), check_resumed_start)
+    return reviewed(plan, Request(state, provider), check_start_all)
 
 
 new_and_resumed = pytest.mark.parametrize("mode", [Mode.FRESH, Mode.RESUMED])

@@ -18,6 +18,7 @@ from etcdtui.model.findings.causes.incident import (
 from etcdtui.model.findings.causes.pods.common import of_pod, pods_of
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Manual, Step
+from etcdtui.model.kubernetes.comeback import service_flaw, unready_flaw
 from etcdtui.model.kubernetes.pods import Pod
 from etcdtui.model.observed.evidence import parse_address
 from etcdtui.model.observed.network import Layer
@@ -89,6 +90,7 @@ def _flaws(incident: Incident, row: EndpointRow, pod: Pod, host: str, *, has_fai
             "A headless Service publishes each pod as POD.SERVICE.NAMESPACE.svc.DOMAIN.",
             steps,
             needs_restart=edits,
+            explains=tuple(incident.with_code(Code.POD_NAMES_UNRESOLVED)),
             proof="the names were compared with the StatefulSet, its Service and the cluster domain",
         )
 
@@ -118,22 +120,12 @@ def _flaws(incident: Incident, row: EndpointRow, pod: Pod, host: str, *, has_fai
         yield wrong
     if isinstance(workload.services, Unknown):
         return
-    if service is None:
-        step = (
-            f"create Service {workload.service} in namespace {manifest.namespace} with `clusterIP: None`, "
-            f"`publishNotReadyAddresses: true`, etcd's ports and the selector `{workload.selector}`"
-        )
-        yield cause(f"Service {workload.service} does not exist", step)
-        return
-    edit = f"in Service {service.name} ({manifest.kubectl('edit', 'service', service.name)}), set"
-    if service.selector and not service.selects_pods:
-        flaw = f"Service {service.name} selects {service.selector}, which the pods do not have"
-        yield cause(flaw, f"{edit} `selector` to `{workload.selector}`")
+    if found := service_flaw(workload.service, service, manifest, workload.selector):
+        yield cause(*found)
     is_ready = any(peer.is_ready for peer in pods_of(incident) if peer.name == name)
     is_needed = not quorum_status(incident.state).has_quorum or not is_running(row)
-    if not service.publishes_unready and not is_ready and is_needed:
-        flaw = f"Service {service.name} publishes only ready pods, and a pod is not ready without its peers"
-        yield cause(flaw, f"{edit} `publishNotReadyAddresses: true`")
+    if service and not service.publishes_unready and not is_ready and is_needed:
+        yield cause(*unready_flaw(service.name, manifest))
 
 
 def _rename(incident: Incident, pod: Pod, host: str, right: str, *, is_domain: bool) -> Iterator[str]:

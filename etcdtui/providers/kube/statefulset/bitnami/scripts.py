@@ -10,6 +10,7 @@ Files = Mapping[str, Mapping[str, str]]
 """File contents by ConfigMap name and key."""
 _PATH = re.compile(r"(?<![\w.$}])/[\w./{}-]+")
 _MEMBER_CHANGE = re.compile(r"\bmember\b[^|;]*\b(add|remove)\b")
+_ONLY_SLEEPS = re.compile(r"(\S*sh -c )?(\S*/)?sleep \d+s?")
 BITNAMI_SCRIPTS = "/opt/bitnami/scripts"
 MEMBER_ID = "member_id"
 """A file in the data directory. Bitnami's start script of 2022 fails if the cluster has no such member."""
@@ -88,6 +89,12 @@ def hook(container: Json, name: str) -> str:
     """Return the command line of a lifecycle hook; empty if there is no such hook."""
     handler = (container.get("lifecycle") or {}).get(name) or {}
     return " ".join(str(word) for word in (handler.get("exec") or {}).get("command") or ())
+
+
+def acting_hook(container: Json) -> str:
+    """Return the preStop command, unless it only sleeps."""
+    command = hook(container, "preStop")
+    return "" if _ONLY_SLEEPS.fullmatch(command) else command
 
 
 def paths_in(command: str) -> list[str]:

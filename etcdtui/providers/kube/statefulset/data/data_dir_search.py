@@ -82,19 +82,21 @@ def _dirs_from_pod(client: KubeProviderBase, pod: str) -> Dirs | Unknown | None:
     with suppress(ProviderError):
         dirs = dirs_from_open_files(execute(client.container(pod), script(_OPEN_FILES), _TIMEOUT).out)
     if dirs is None:
-        reader = client.reader()
-        query: dict[str, str | int] = {
-            "container": client.state().etcd.container,
-            "limitBytes": _LOG_HEAD_BYTES,
-        }
         try:
-            lines = reader.api.lines(f"{reader.core}/pods/{pod}/log", query, _TIMEOUT)
-            dirs = dirs_from_log(b"\n".join(lines).decode(errors="replace"))
+            dirs = dirs_in_log(client, pod)
         except ApiError as error:
             # The status is 400 if the container has not started, and so has no log.
             return None if error.status in (400, 404) else Unknown(error.message)
     # Replace the pod name with a placeholder, so that the path also applies to the other pods.
     return dirs and dirs._replace(data=re.sub(rf"(?<![\w-]){re.escape(pod)}(?![\w-])", POD, dirs.data))
+
+
+def dirs_in_log(client: KubeProviderBase, pod: str) -> Dirs | None:
+    """Read the directories that etcd has logged at its start. Raises ApiError."""
+    reader = client.reader()
+    query: dict[str, str | int] = {"container": client.state().etcd.container, "limitBytes": _LOG_HEAD_BYTES}
+    lines = reader.api.lines(f"{reader.core}/pods/{pod}/log", query, _TIMEOUT)
+    return dirs_from_log(b"\n".join(lines).decode(errors="replace"))
 
 
 def dirs_from_open_files(listing: str) -> Dirs | None:

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from etcdtui.model.cluster import ClusterState, Member, RunState
 from etcdtui.model.kubernetes.statefulset import Budget, Claim, StatefulSet
+from etcdtui.model.state.comeback import Comeback
 from etcdtui.model.state.dependents import POD, Dependent, Readiness
 from etcdtui.model.unknown import ABSENT, PRESENT, Presence, Unknown, attempt
 from etcdtui.providers.kube.statefulset.observe.resources import Json
@@ -22,7 +23,10 @@ STATUS_DELAY = 5.0
 
 
 def collect_facts(
-    workloads: Sequence[StatefulSetState], state: ClusterState, failures: Mapping[str, str]
+    workloads: Sequence[StatefulSetState],
+    state: ClusterState,
+    failures: Mapping[str, str],
+    comebacks: Mapping[str, Comeback],
 ) -> Iterator[StatefulSet]:
     """Yield the facts of each StatefulSet of one cluster."""
     for workload in workloads:
@@ -50,9 +54,7 @@ def collect_facts(
             claims=claims,
             budgets=None if workload.budgets is None else tuple(_budgets(workload, workloads)),
             autoscaler=(scaler.sentence(), scaler.way) if scaler else None,
-            ephemeral_reason=workload.loss_with_pod(etcd.wanted[0])
-            if etcd.wanted and not workload.unread_files
-            else "",
+            comebacks={pod: comebacks[pod] for pod in workload.pods if pod in comebacks},
             deletion_reason=workload.ending,
             has_gate=etcd.is_held,
             is_rollout_suspended=etcd.on_delete and etcd.has_saved_strategy,

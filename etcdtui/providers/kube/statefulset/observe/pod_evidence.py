@@ -111,8 +111,8 @@ def describe_pods(
         spec = (pod or data["spec"]["template"])["spec"]
         bare = _with_spec(Pod(name, workload, tls_sources=sources), state, spec)
         if pod is None:
-            error = _creation_error(name, _events(events, data))
-            ends = _events(events, {"metadata": {"name": name, "uid": ""}})
+            error = _creation_error(name, events_of(events, data))
+            ends = events_of(events, {"metadata": {"name": name, "uid": ""}})
             pods[name] = replace(bare, waits_for=state.waits_for(name), not_created=error, events=ends)
         elif not pod["metadata"].get("deletionTimestamp") or _ended(pod):
             pods[name] = _with_status(bare, state, pod, events)
@@ -174,13 +174,13 @@ def _with_status(bare: Pod, state: StatefulSetState, pod: Json, events: Sequence
         is_outdated=bare.name in state.outdated,
         not_scheduled=scheduled.get("message") or "" if scheduled.get("status") == "False" else "",
         containers=tuple(_containers(pod, events)),
-        events=_events(events, pod),
+        events=events_of(events, pod),
         ended=_ended(pod),
         pending_claims=tuple(
             PendingClaim(
                 pvc["metadata"]["name"],
                 (pvc.get("spec") or {}).get("storageClassName") or "",
-                next((event.message for event in reversed(_events(events, pvc))), ""),
+                next((event.message for event in reversed(events_of(events, pvc))), ""),
             )
             for pvc in pending
             if (pvc.get("status") or {}).get("phase") == "Pending"
@@ -188,7 +188,7 @@ def _with_status(bare: Pod, state: StatefulSetState, pod: Json, events: Sequence
     )
 
 
-def _events(events: Sequence[Json], subject: Json) -> tuple[PodEvent, ...]:
+def events_of(events: Sequence[Json], subject: Json) -> tuple[PodEvent, ...]:
     """Return the events of an object, oldest first. A pod that has ended is replaced by another object."""
     meta = subject["metadata"]
     matching = []
@@ -217,7 +217,7 @@ def _containers(pod: Json, events: Sequence[Json]) -> Iterator[Container]:
             path = f"spec.{key}s{{{spec['name']}}}"
             own = [event for event in events if (event.get("involvedObject") or {}).get("fieldPath") == path]
             kills = [
-                kill for kill in _events(own, pod) if find_reason(Source.KILL, kill.reason, kill.message)
+                kill for kill in events_of(own, pod) if find_reason(Source.KILL, kill.reason, kill.message)
             ]
             yield Container(
                 spec["name"],

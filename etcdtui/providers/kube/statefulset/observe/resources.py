@@ -3,11 +3,12 @@
 import posixpath
 import re
 from collections.abc import Callable, Collection, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from decimal import Decimal
 from pathlib import PurePosixPath
 from typing import Any
 
+from etcdtui.model.kubernetes.statefulset import CLAIM
 from etcdtui.model.settings.arguments import of_argv
 from etcdtui.model.settings.environment import of_environment
 from etcdtui.model.settings.scripts import changed_script, of_script
@@ -184,9 +185,6 @@ def has_tls(container: Json) -> bool:
     return any("https://" in url for url in urls)
 
 
-CLAIM = "persistentVolumeClaim"
-
-
 @dataclass(frozen=True, slots=True)
 class Mount:
     """A volume mounted in the etcd container."""
@@ -195,20 +193,25 @@ class Mount:
     volume: str
     kind: str
     """The volume source field, for example ``emptyDir``; `CLAIM` for a PVC template."""
+    source: Json = field(default_factory=dict, compare=False)
+    """The value of that field; empty for a PVC template."""
+    sub_path: str = ""
+    """Its ``subPath``, or its ``subPathExpr``."""
 
 
 def mounts_of(data: Json, container: Json) -> tuple[Mount, ...]:
     spec = data["spec"]
-    kinds = {
-        volume["name"]: next((key for key in volume if key != "name"), "emptyDir")
-        for volume in spec["template"]["spec"].get("volumes") or ()
-    }
+    volumes = {volume["name"]: volume for volume in spec["template"]["spec"].get("volumes") or ()}
     # A PVC template overrides a volume with the same name.
-    kinds |= {claim["metadata"]["name"]: CLAIM for claim in spec.get("volumeClaimTemplates") or ()}
-    return tuple(
-        Mount(mount["mountPath"], mount["name"], kinds.get(mount["name"], "emptyDir"))
-        for mount in container.get("volumeMounts") or ()
-    )
+    volumes |= {claim["metadata"]["name"]: {CLAIM: {}} for claim in spec.get("volumeClaimTemplates") or ()}
+
+    mounts = []
+    for mount in container.get("volumeMounts") or ():
+        volume = volumes.get(mount["name"], {})
+        kind = next((key for key in volume if key != "name"), "emptyDir")
+        sub_path = mount.get("subPath") or mount.get("subPathExpr") or ""
+        mounts.append(Mount(mount["mountPath"], mount["name"], kind, volume.get(kind) or {}, sub_path))
+    return tuple(mounts)
 
 
 def mount_at(statefulset: Json, path: str) -> Json:

@@ -10,7 +10,13 @@ from typing import ClassVar
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import Node, RunState
 from etcdtui.model.findings.pod_reasons import BACKING_OFF, IMAGE_PULL_ERRORS, OOM_KILLED, STARTING
-from etcdtui.model.kubernetes.statefulset import HALTED, HALTED_SUFFIX, STOPPED_SUFFIX, PodState
+from etcdtui.model.kubernetes.statefulset import (
+    HALTED,
+    HALTED_SUFFIX,
+    SETTLING_TIME,
+    STOPPED_SUFFIX,
+    PodState,
+)
 from etcdtui.model.settings.config_file import settings_of
 from etcdtui.model.text import plural
 from etcdtui.model.unknown import Unknown
@@ -228,13 +234,13 @@ class StatefulSetState:
     @property
     def outdated(self) -> tuple[str, ...]:
         """The pods that run an old template revision. Differences only in the join settings are ignored."""
-        wanted = self.etcd.revision
-        revisions = {
-            name: (pod["metadata"].get("labels") or {}).get("controller-revision-hash")
-            for name, pod in self.pods.items()
-        }
-        old = (name for name, its in revisions.items() if wanted and its and its != wanted)
+        old = filter(self._has_old_revision, self.pods)
         return tuple(sorted(name for name in old if not self._differs_only_in_join_settings(self.pods[name])))
+
+    def _has_old_revision(self, name: str) -> bool:
+        labels = self.pods[name]["metadata"].get("labels") if name in self.pods else None
+        revision = (labels or {}).get("controller-revision-hash")
+        return bool(self.etcd.revision and revision) and revision != self.etcd.revision
 
     def _differs_only_in_join_settings(self, pod: Json) -> bool:
         container: Json = next((c for c in pod["spec"]["containers"] if c["name"] == self.etcd.container), {})
@@ -346,6 +352,7 @@ class StatefulSetState:
             peer_urls=self._peer_urls(name),
             operations=self.etcd.operations,
             inherited_volume=self._inherited_volume(name),
+            volume_uid=self._volume_uid(name),
             describe_command=self.etcd.command(
                 "describe", *(("pod", name) if pod else ("sts", self.etcd.name))
             ),
@@ -378,7 +385,33 @@ class StatefulSetState:
         )
 
     def _is_stopping(self, name: str, state: PodState) -> bool:
-        return bool(state.deleted_at) or name not in self.etcd.wanted or self.is_stopped_on_purpose(name)
+        is_ending = bool(state.deleted_at) or name not in self.etcd.wanted or self.is_stopped_on_purpose(name)
+        return is_ending or name == self._next_in_rollout()
+
+    def _next_in_rollout(self) -> str:
+        """Return the pod that a rolling update is about to delete; empty if none runs, or it is stuck."""
+        etcd = self.etcd
+        old = [name for name in etcd.wanted[etcd.partition :] if self._has_old_revision(name)]
+        if etcd.on_delete or not old:
+            return ""
+
+        awaited = etcd.wanted if etcd.in_order else etcd.wanted[etcd.count_with(old[-1]) :]
+        return old[-1] if all(map(self._is_ready_soon, awaited)) else ""
+
+    def _is_ready_soon(self, name: str) -> bool:
+        if name not in self.pods:
+            return False
+        state = pod_state(self.pods[name], self.etcd.container)
+        is_warming_up = not state.restarts and time.time() - state.started_at < SETTLING_TIME
+        return not state.deleted_at and (state.ready or is_warming_up)
+
+    def _volume_uid(self, pod: str) -> str:
+        if isinstance(self.pvcs, Unknown):
+            return ""
+        uids = [
+            self.pvcs.get(name, {}).get("metadata", {}).get("uid", "") for name in self.etcd.pvc_names(pod)
+        ]
+        return " ".join(uids) if all(uids) else ""
 
     def _inherited_volume(self, pod: str) -> float | None:
         set_created = timestamp_of(self.etcd.created)

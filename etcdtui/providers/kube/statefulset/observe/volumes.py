@@ -70,7 +70,7 @@ def _is_resolved(path: str) -> bool:
     return path.startswith("/") and "$" not in path
 
 
-def _directories(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> list[str]:
+def directories(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> list[str]:
     """Return `data_dir_of`, and a separate WAL directory if its path is known."""
     wal_dir = wal_dir_of(etcd, config, pod)
     return [data_dir_of(etcd, config, pod), *([wal_dir] if _is_resolved(wal_dir) else [])]
@@ -90,11 +90,11 @@ def data_mount(etcd: EtcdSet, path: str) -> Mount | None:
 
 def loss_with_pod(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> str:
     """Return the reason why deleting the pod may lose its data, or an empty string if the data persists."""
-    reasons = (_loss_of(etcd, path) for path in _directories(etcd, config, pod))
+    reasons = (loss_of(etcd, path) for path in directories(etcd, config, pod))
     return next(filter(None, reasons), "")
 
 
-def _loss_of(etcd: EtcdSet, path: str) -> str:
+def loss_of(etcd: EtcdSet, path: str) -> str:
     mount = data_mount(etcd, path)
     where = f"{path or 'the data directory'} is"
     if mount is None:
@@ -111,7 +111,7 @@ def stays_with_volume(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> str
 
     Returns an empty string if the data is deleted with the pod or is on the pod's own PVC.
     """
-    for path in _directories(etcd, config, pod):
+    for path in directories(etcd, config, pod):
         mount = data_mount(etcd, path)
         if mount is not None and mount.kind not in _POD_LIFETIME_VOLUMES and mount.volume not in etcd.pvcs:
             where = f"{mount.kind} volume {sanitize(mount.volume)}"
@@ -162,7 +162,7 @@ def _own_mount(etcd: EtcdSet, path: str, pod: str) -> Mount:
     """Return the mount of a directory. Raises NotOffered unless it is a PVC of the pod."""
     mount = mount_above(etcd.mounts, path)
     if mount is None or mount.volume not in etcd.pvcs:
-        raise NotOffered(f"{pod}: {_loss_of(etcd, path) or f'{path} is not on a PVC of its own'}")
+        raise NotOffered(f"{pod}: {loss_of(etcd, path) or f'{path} is not on a PVC of its own'}")
     return mount
 
 

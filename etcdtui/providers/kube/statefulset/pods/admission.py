@@ -5,12 +5,12 @@ import re
 from collections.abc import Sequence
 from decimal import Decimal
 
+from etcdtui.model.state.comeback import Lack, Obstacle, Origin
 from etcdtui.model.unknown import Unknown
 from etcdtui.providers.kube.connection.api import ApiError, Json
 from etcdtui.providers.kube.statefulset.observe import resources
 from etcdtui.providers.kube.statefulset.observe.spec import read_set
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
-from etcdtui.providers.parts.orchestration import Denial
 
 _QUOTA = re.compile(r"exceeded quota: \S+, requested: (\S+), used: (\S+), limited: (\S+)")
 _NO_VERDICT = re.compile(
@@ -23,12 +23,14 @@ _FOR_ANY_ACCOUNT = re.compile(
 """Other policies may treat the controller differently from the account that makes the dry run."""
 
 
-def try_creation(client: KubeProviderBase, nodes: Sequence[str], image: str = "") -> Denial | Unknown | None:
+def try_creation(
+    client: KubeProviderBase, data: Json, nodes: Sequence[str], image: str = ""
+) -> Obstacle | Unknown | None:
     """Return None if these existing pods would be admitted again after their deletion."""
     reader = client.reader()
     pods = [pod for name, pod in client.state().pods.items() if name in nodes]
     try:
-        reader.api.post(f"{reader.core}/pods?dryRun=All", template_pod(client.statefulset(), nodes[0], image))
+        reader.api.post(f"{reader.core}/pods?dryRun=All", template_pod(data, nodes[0], image))
     except ApiError as error:
         return judge_refusal(error, pods)
     return None
@@ -58,7 +60,7 @@ def template_pod(data: Json, node: str, image: str = "") -> Json:
     return {"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec}
 
 
-def judge_refusal(error: ApiError, pods: Sequence[resources.Json]) -> Denial | Unknown | None:
+def judge_refusal(error: ApiError, pods: Sequence[resources.Json]) -> Obstacle | Unknown | None:
     """Interpret the response to the dry run for the pods that will be deleted."""
     response = error.response
     # The name is checked after admission.
@@ -78,7 +80,13 @@ def judge_refusal(error: ApiError, pods: Sequence[resources.Json]) -> Denial | U
                 return None
         except ValueError, LookupError, ArithmeticError:
             return Unknown(error.message)
-    return Denial(response, is_certain=bool(_FOR_ANY_ACCOUNT.search(response)))
+    return Obstacle(
+        Lack.START,
+        f"Kubernetes would not create its pod: {response}",
+        "change the policy, the quota or the template",
+        is_certain=bool(_FOR_ANY_ACCOUNT.search(response)),
+        origin=Origin.ADMISSION,
+    )
 
 
 def _amounts(listed: str) -> dict[str, Decimal]:

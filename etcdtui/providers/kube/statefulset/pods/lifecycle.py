@@ -5,14 +5,12 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, NotOffered, ProviderError
-from etcdtui.model.cluster import RunState
 from etcdtui.model.formats import read_annotations, with_format
-from etcdtui.model.kubernetes.statefulset import INVALID_IMAGE, unready_with_new_template
-from etcdtui.model.notes import Note, StepResult, effect, warning
+from etcdtui.model.notes import Note, StepResult, warning
 from etcdtui.model.releases.versions import version_key
 from etcdtui.model.text import plural, sanitize
-from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.capabilities import Release
 from etcdtui.providers.kube.connection import permissions
@@ -32,12 +30,15 @@ from etcdtui.providers.kube.statefulset.observe.spec import (
     STOPPED_FROM,
     EtcdSet,
 )
-from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, pod_state
+from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState
 from etcdtui.providers.kube.statefulset.pods.admission import try_creation
 from etcdtui.providers.kube.statefulset.pods.halting import KUBELET_TIMEOUT, Halting
 from etcdtui.providers.kube.statefulset.pods.hold import delete_held_pods, gates_patch, lift_hold, should_hold
 from etcdtui.providers.kube.statefulset.pods.image_pull import plan_pull
-from etcdtui.providers.kube.statefulset.pods.needed_objects import find_missing
+from etcdtui.providers.kube.statefulset.pods.side_effects import (
+    notes_on_removed_volumes,
+    notes_on_stop_in_place,
+)
 from etcdtui.providers.kube.statefulset.provider_base import (
     MAX_PATCH_ATTEMPTS,
     POD_TERMINATION_GRACE,
@@ -46,7 +47,6 @@ from etcdtui.providers.kube.statefulset.provider_base import (
 from etcdtui.providers.kube.statefulset.settings.tls_files import refresh_mounts
 from etcdtui.providers.operation import Operation, joined
 from etcdtui.providers.orchestrated import RECOVER_HINT
-from etcdtui.providers.parts.orchestration import Denial
 from etcdtui.tasks import parallel
 
 _TAG = re.compile(r"(?P<before>.*:v?)(?P<version>\d+\.\d+\.\d+)(?P<after>[^/@]*)")
@@ -166,16 +166,7 @@ class Lifecycle:
         return node in self._client.state().etcd.wanted[:-1]
 
     def in_place_notes(self, node: str) -> tuple[Note, ...]:
-        if not self._stops_in_place(node):
-            return ()
-
-        blocked = "rollouts of the StatefulSet, and drains that its PodDisruptionBudget limits"
-        if self._client.state().etcd.in_order:
-            blocked += "; later pods are not recreated (OrderedReady)"
-        return (
-            effect(f"{node} stays stopped until it is started, or its pod is deleted or evicted"),
-            warning(f"meanwhile the pod shows {INVALID_IMAGE}, which blocks {blocked}"),
-        )
+        return notes_on_stop_in_place(self._client.state(), node) if self._stops_in_place(node) else ()
 
     def _plan_stop_in_place(self, node: str) -> Operation:
         stop = self._halting.plan_stop(node)
@@ -303,23 +294,6 @@ class Lifecycle:
         summary = f"delete pod {node}{how}; the StatefulSet recreates it{remarks}"
         return Operation(summary, perform, lines_of(request), check=check)
 
-    def loss_reason(self, node: str) -> str:
-        state = attempt(self._state_with_data_dir)
-        if isinstance(state, Unknown):
-            return f"it is unknown whether the data outlives the pod: {state.reason}"
-        return state.loss_with_pod(node)
-
-    def _state_with_data_dir(self) -> StatefulSetState:
-        """Return the state, with the data directory if a source names it. Raises ProviderError."""
-        try:
-            return with_data_dir(self._client)
-        except ProviderError as error:
-            state = self._client.state()
-            # Without a persistent volume, the directory makes no difference.
-            if isinstance(error, NotOffered) or any(map(state.loss_with_pod, state.etcd.wanted)):
-                return state
-            raise
-
     def return_blocked_reason(self, node: str) -> str:
         state = self._client.state()
         if not (first := state.waits_for(node)):
@@ -329,35 +303,8 @@ class Lifecycle:
             f"(podManagementPolicy OrderedReady of StatefulSet {state.etcd.name})"
         )
 
-    @on_all_sets(concat_unique)
-    def creation_problems(self, nodes: Sequence[str], image: str = "") -> tuple[Denial | Unknown, ...]:
-        existing = [node for node in nodes if node in self._client.state().pods]
-        problem = try_creation(self._client, existing) if existing else None
-        if image and isinstance(problem, Denial):
-            # A policy may reject only the old image. `plan_pull` finds one that rejects only the new image.
-            problem = try_creation(self._client, existing, image)
-        return () if problem is None else (problem,)
-
-    @on_all_sets(concat_unique)
-    def missing_objects(self, nodes: Sequence[str]) -> tuple[Denial | Unknown, ...]:
-        has_pod = any(node in self._client.state().pods for node in nodes)
-        return find_missing(self._client) if has_pod else ()
-
-    def template_problem(self, node: str) -> str:
-        state = self._client.state()
-        etcd = state.etcd
-        pods = {name: pod_state(pod, etcd.container) for name, pod in state.pods.items()}
-        if node not in state.outdated or node in etcd.wanted[: etcd.partition] or not pods[node].ready:
-            return ""
-
-        for name in unready_with_new_template(pods, state.outdated):
-            if pods[name].run_state is not RunState.FAILED and pods[name].waiting_reason != "Unschedulable":
-                continue  # it may still be starting
-            return (
-                f"{node} would get the new template of StatefulSet {etcd.name}, with which {name} fails "
-                f"({sanitize(pods[name].summary, 160)}): correct the template or repair {name} first"
-            )
-        return ""
+    def admits_image(self, node: str, image: str) -> bool:
+        return try_creation(self._client, self._client.statefulset(), [node], image) is None
 
     def leaving_reason(self, node: str) -> str:
         state = self._client.refresh()
@@ -497,10 +444,9 @@ class Lifecycle:
         for node in etcd.wanted:
             self.pre_stop.must_block(node)
 
-        state = self._state_with_data_dir()
-        for node in etcd.wanted:
-            if why := state.loss_with_pod(node):
-                raise ProviderError(f"{node}: {why}", "move the data to PVCs (volumeClaimTemplates) first")
+        # The stop records the data directory, because stopped pods cannot report it.
+        with suppress(NotOffered):
+            with_data_dir(self._client)
 
     @on_all_sets(join_texts)
     def start_blocked_reason(self) -> str:
@@ -634,9 +580,7 @@ class Lifecycle:
 
     @on_all_sets(concat_unique)
     def removal_notes(self) -> tuple[Note, ...]:
-        if self._client.state().etcd.deletes_pvcs:
-            return (warning("Kubernetes deletes their PVCs (persistentVolumeClaimRetentionPolicy)"),)
-        return (effect("their PVCs are kept, and deleted when nodes with these names are added again"),)
+        return notes_on_removed_volumes(self._client.state())
 
     def refresh_mounts(self, node: str) -> None:
         refresh_mounts(self._client, node)
@@ -706,8 +650,6 @@ class Lifecycle:
         restart = self.plan_restart(node)
 
         def check() -> None:
-            if why := self.loss_reason(node):
-                raise ProviderError(f"{node}: {why}", "move the data to PVCs (volumeClaimTemplates) first")
             switch.check()
             restart.check()
 

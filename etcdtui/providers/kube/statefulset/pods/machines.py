@@ -1,12 +1,14 @@
 """Finds out whether a pod's Kubernetes node can stop and start it, and moves it away from a lost node."""
 
+import itertools
 import time
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from functools import partial
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.notes import StepResult, warning
+from etcdtui.model.state import comeback
 from etcdtui.model.text import name_list, plural, sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.polling import attempts
@@ -14,7 +16,12 @@ from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import ApiError, Json, lines_of
 from etcdtui.providers.kube.statefulset.data.helper_pod import helper_pod
 from etcdtui.providers.kube.statefulset.observe.resources import selector_text
-from etcdtui.providers.kube.statefulset.observe.state import is_ready, node_problem_of, pod_state
+from etcdtui.providers.kube.statefulset.observe.state import (
+    StatefulSetState,
+    is_ready,
+    node_problem_of,
+    pod_state,
+)
 from etcdtui.providers.kube.statefulset.observe.volumes import DataPlace
 from etcdtui.providers.kube.statefulset.provider_base import OBJECT_POLL_INTERVAL, KubeProviderBase
 from etcdtui.providers.moment import read_once
@@ -34,6 +41,33 @@ _PROVISIONERS = ("volume.kubernetes.io/storage-provisioner", "volume.beta.kubern
 _REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 
 
+def _volumes_of(state: StatefulSetState, node: str) -> list[str]:
+    claims = () if isinstance(state.pvcs, Unknown) else map(state.pvcs.get, state.etcd.pvc_names(node))
+    return [name for claim in claims if (name := ((claim or {}).get("spec") or {}).get("volumeName"))]
+
+
+def _terms(volume: Json) -> list[Json]:
+    affinity = ((volume.get("spec") or {}).get("nodeAffinity") or {}).get("required") or {}
+    return affinity.get("nodeSelectorTerms") or []
+
+
+def _label_query(term: Json) -> str:
+    """Leave out the comparisons of numbers, so that too many nodes are selected rather than too few."""
+    rules = [rule for rule in term.get("matchExpressions") or () if rule["operator"] not in ("Gt", "Lt")]
+    return selector_text({**term, "matchExpressions": rules})
+
+
+def _deletion_problem(volume: Json) -> str:
+    meta = volume.get("metadata") or {}
+    return f"PersistentVolume {meta['name']} is being deleted" if "deletionTimestamp" in meta else ""
+
+
+def _tolerates(rule: Json, taint: Json) -> bool:
+    """Follows ``Toleration.ToleratesTaint`` in the API group core/v1."""
+    is_named = all(rule.get(key, "") in ("", taint[key]) for key in ("key", "effect"))
+    return is_named and (rule.get("operator") == "Exists" or rule.get("value", "") == taint.get("value", ""))
+
+
 class Machines:
     """See `etcdtui.providers.parts.orchestration.Machines`."""
 
@@ -49,19 +83,58 @@ class Machines:
         if status and status.machine and not responds and (error := self._kubelet_error(node)):
             text = f"{node}: the kubelet of Kubernetes node {status.machine} does not respond ({error})"
             return Obstacle(Stuck.SILENT, text)
-        claims = () if isinstance(state.pvcs, Unknown) else map(state.pvcs.get, state.etcd.pvc_names(node))
-        volumes = [name for claim in claims if (name := ((claim or {}).get("spec") or {}).get("volumeName"))]
+        volumes = _volumes_of(state, node)
         has_machine = bool(status and status.machine)
         for name in volumes:
             # A Role cannot grant access to volumes and Nodes. Then only a pending pod shows the problem.
             with suppress(ApiError):
-                path = f"/api/v1/persistentvolumes/{name}"
-                volume = read_once((self._client, path), partial(self._client.reader().api.get, path))
-                if problem := self._mount_problem(volume):
+                if problem := self._mount_problem(self._volume(name)):
                     return Obstacle(Stuck.PINNED, f"{node}: its volume {problem}", is_latent=has_machine)
         if status and volumes and status.waiting_reason == "Unschedulable":
             return Obstacle(Stuck.PENDING, f"{node} is {status.summary}")
         return None
+
+    def placement_problems(self, node: str, data: Json, state: StatefulSetState) -> list[comeback.Obstacle]:
+        """Return the reasons why the next pod would find no machine, or not get its volume there.
+
+        The scheduler has no dry run. A Role cannot grant these reads, so the list is empty if they are
+        forbidden. Raises ApiError.
+        """
+        spec = data["spec"]["template"]["spec"]
+        if spec.get("nodeName") or not state.pods[node]["spec"].get("nodeName"):
+            return []
+
+        try:
+            volumes = [self._volume(name) for name in _volumes_of(state, node)]
+            problem = next(filter(None, map(_deletion_problem, volumes)), "")
+            problem = problem or self._template_problem(spec, volumes)
+        except ApiError as error:
+            if error.is_lasting:
+                return []
+            raise
+        # An autoscaler may add a node, and some drivers still attach such a volume.
+        remedy = "make sure that a Kubernetes node can run the pod with its volume"
+        obstacle = comeback.Obstacle(comeback.Lack.START, problem, remedy, is_certain=False, origin=comeback.Origin.PLACEMENT)
+        return [obstacle] if problem else []
+
+    def _template_problem(self, spec: Json, volumes: Sequence[Json]) -> str:
+        """Return the reason why no Kubernetes node suits both the template and the volumes."""
+        affinity = ((spec.get("affinity") or {}).get("nodeAffinity") or {}).get(_REQUIRED) or {}
+        choices = (affinity.get("nodeSelectorTerms") or [{}], *(_terms(volume) or [{}] for volume in volumes))
+        labels = {"matchLabels": spec.get("nodeSelector")}
+        selectors = [
+            ",".join(filter(None, map(_label_query, (labels, *terms))))
+            for terms in itertools.product(*choices)
+        ]
+        reasons = self._unusable_nodes(selectors)
+        if reasons is None or not (reasons or any(selectors)):
+            return ""
+        places = ", ".join(f"{name} is {reason}" for name, reason in reasons.items())
+        return f"no Kubernetes node can take the next pod: {places or f'none has {selectors[0]}'}"
+
+    def _volume(self, name: str) -> Json:
+        path = f"/api/v1/persistentvolumes/{name}"
+        return read_once((self._client, path), partial(self._client.reader().api.get, path))
 
     def _kubelet_error(self, node: str) -> str:
         """Read a byte of the pod's log. Kubernetes needs most of a minute to notice a dead node."""
@@ -79,20 +152,23 @@ class Machines:
 
     def _mount_problem(self, volume: Json) -> str:
         """Return the reason why no Kubernetes node can take a pod with this volume. Raises ApiError."""
-        affinity = ((volume.get("spec") or {}).get("nodeAffinity") or {}).get("required") or {}
-        if not (terms := affinity.get("nodeSelectorTerms")):
-            return ""
-        reasons: dict[str, str] = {}
-        for term in terms:
-            query: dict[str, str | int] = {"labelSelector": selector_text(term), "limit": MAX_NODES}
-            listed = self._client.reader().api.get("/api/v1/nodes", query)
-            if listed["metadata"].get("continue"):
-                return ""
-            reasons |= {item["metadata"]["name"]: self._unusable(item) for item in listed["items"]}
-        if not all(reasons.values()):
+        reasons = self._unusable_nodes(map(_label_query, terms)) if (terms := _terms(volume)) else None
+        if reasons is None:
             return ""
         places = ", ".join(f"{name} ({reason})" for name, reason in reasons.items())
         return f"is bound to Kubernetes node {places}" if places else "is bound to a deleted Kubernetes node"
+
+    def _unusable_nodes(self, selectors: Iterable[str]) -> dict[str, str] | None:
+        """Return why each selected Kubernetes node takes no pod; None if one does. Raises ApiError."""
+        reasons: dict[str, str] = {}
+        for selector in selectors:
+            query: dict[str, str | int] = {"labelSelector": selector, "limit": MAX_NODES}
+            read = partial(self._client.reader().api.get, "/api/v1/nodes", query)
+            listed = read_once((self._client, "nodes", selector), read)
+            if listed.get("metadata", {}).get("continue"):
+                return None
+            reasons |= {item["metadata"]["name"]: self._unusable(item) for item in listed["items"]}
+        return reasons if all(reasons.values()) else None
 
     def schedulable(self) -> list[str]:
         """Return some Kubernetes nodes that take any pod. Empty if they cannot be listed, as with a Role."""
@@ -108,14 +184,22 @@ class Machines:
     def _unusable(self, node: Json) -> str:
         if not is_ready(node):
             return "not Ready"
-        if not node["spec"].get("unschedulable"):
+        taints = [
+            taint for taint in node["spec"].get("taints") or () if taint["effect"] != "PreferNoSchedule"
+        ]
+        if node["spec"].get("unschedulable"):
+            taints.insert(0, {"key": _CORDON, "effect": "NoSchedule"})
+        if not taints:
             return ""
-        tolerations = self._client.statefulset()["spec"]["template"]["spec"].get("tolerations") or ()
-        is_tolerated = any(
-            rule.get("key", _CORDON) == _CORDON and rule.get("effect", "NoSchedule") == "NoSchedule"
-            for rule in tolerations
-        )
-        return "" if is_tolerated else "cordoned"
+
+        # Admission may add tolerations, which only the pods show.
+        template = read_once((self._client, "set"), self._client.statefulset)["spec"]["template"]
+        specs = (pod["spec"] for pod in (template, *self._client.state().pods.values()))
+        rules = [rule for spec in specs for rule in spec.get("tolerations") or ()]
+        for taint in taints:
+            if not any(_tolerates(rule, taint) for rule in rules):
+                return "cordoned" if taint["key"] == _CORDON else f"tainted with {taint['key']}"
+        return ""
 
     # -- a place on another node -----------------------------------------------------------
 

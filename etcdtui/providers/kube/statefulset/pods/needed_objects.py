@@ -1,15 +1,22 @@
 """Finds the Secrets, ConfigMaps and PVCs that a new pod needs. A running pod outlives their deletion."""
 
+import re
+import time
 from collections.abc import Iterator
 from functools import partial
 from typing import NamedTuple
 
+from etcdtui.model.findings.pod_reasons import Source, find_reason
+from etcdtui.model.state.comeback import Lack, Obstacle
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.kube.connection.api import Json
+from etcdtui.providers.kube.statefulset.observe.pod_evidence import events_of
+from etcdtui.providers.kube.statefulset.observe.state import started_at
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
-from etcdtui.providers.parts.orchestration import Denial
 from etcdtui.tasks import parallel
 
+EVENT_MAX_AGE = 600.0
+"""Seconds for which a failed mount counts. The kubelet may report it only every five minutes."""
 _PVC = "PVC"
 _KINDS = {"secret": "Secret", "configMap": "ConfigMap"}
 """By the prefix of their fields in a pod's spec."""
@@ -50,18 +57,32 @@ def _needs_in(source: Json) -> Iterator[Need]:
                 yield Need(kind, name, item.get("key", ""))
 
 
-def find_missing(client: KubeProviderBase) -> tuple[Denial | Unknown, ...]:
-    """Return a denial for each needed object or key that is gone."""
-    statefulset = attempt(client.statefulset)
-    if isinstance(statefulset, Unknown):
-        return (statefulset,)
-
+def find_missing(client: KubeProviderBase, statefulset: Json) -> tuple[Obstacle | Unknown, ...]:
+    """Return an obstacle for each needed object or key that is gone."""
     needs = needs_of(statefulset)
     objects = list(dict.fromkeys(Need(need.kind, need.name) for need in needs))
     answers = parallel("objects", lambda need: attempt(partial(_fetch, client, need)), objects)
     found = dict(zip(objects, answers, strict=True))
-    problems = (_problem(need, found[Need(need.kind, need.name)]) for need in needs)
+    problems = [_problem(need, found[Need(need.kind, need.name)]) for need in needs]
+    if unread := {need.name for need, answer in found.items() if isinstance(answer, Unknown)}:
+        reported = attempt(lambda: list(_reported_missing(client, unread)))
+        problems += [reported] if isinstance(reported, Unknown) else reported
     return tuple(dict.fromkeys(filter(None, problems)))
+
+
+def _reported_missing(client: KubeProviderBase, names: set[str]) -> Iterator[Obstacle]:
+    """Yield the recent complaints of kubelets about these objects, which they keep mounting again."""
+    reader = client.reader()
+    state = client.state()
+    events = reader.api.get(f"{reader.core}/events", {"fieldSelector": "type=Warning"}).get("items") or ()
+    for pod in state.pods.values():
+        # The object existed when the container started.
+        since = max(started_at(pod, state.etcd.container), time.time() - EVENT_MAX_AGE)
+        for event in events_of(events, pod):
+            reason = find_reason(Source.SETUP, event.reason, event.message)
+            match = reason and re.search(reason.having, event.message)  # text of Kubernetes
+            if match and event.at > since and match.groupdict().get("name") in names:
+                yield Obstacle(Lack.START, f"the kubelet reports: {match[0]}", "create it", is_certain=False)
 
 
 def _fetch(client: KubeProviderBase, need: Need) -> Json | None:
@@ -74,15 +95,14 @@ def _fetch(client: KubeProviderBase, need: Need) -> Json | None:
     return next(iter(reader.api.get(f"{reader.core}/persistentvolumeclaims", query).get("items") or ()), None)
 
 
-def _problem(need: Need, found: Json | Unknown | None) -> Denial | Unknown | None:
-    if isinstance(found, Unknown):
-        return found
-
+def _problem(need: Need, found: Json | Unknown | None) -> Obstacle | Unknown | None:
     what = f"{need.kind} {need.name}"
+    if isinstance(found, Unknown):
+        return found.about(f"whether {what} exists")
     if found is None:
-        return Denial(f"{what} does not exist", is_certain=True, remedy="create it")
+        return Obstacle(Lack.START, f"{what} does not exist", "create it")
     if need.kind == _PVC and "deletionTimestamp" in found["metadata"]:
-        return Denial(f"{what} is being deleted", is_certain=True, remedy="replace it")
+        return Obstacle(Lack.START, f"{what} is being deleted", "replace it")
     if need.key and need.key not in (*(found.get("data") or ()), *(found.get("binaryData") or ())):
-        return Denial(f"{what} has no key {need.key}", is_certain=True, remedy="add it")
+        return Obstacle(Lack.START, f"{what} has no key {need.key}", "add it")
     return None

@@ -1,15 +1,12 @@
 """Describes what Kubernetes does after a pod is stopped or removed, as far as the objects show it."""
 
-import re
 
 from etcdtui.model.kubernetes.statefulset import INVALID_IMAGE
 from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.text import name_list
 from etcdtui.model.unknown import Unknown
-from etcdtui.providers.kube.statefulset.bitnami.scripts import hook
+from etcdtui.providers.kube.statefulset.bitnami.scripts import acting_hook
 from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState
-
-_ONLY_SLEEPS = re.compile(r"(\S*sh -c )?(\S*/)?sleep \d+s?")
 
 
 def notes_on_stop_in_place(state: StatefulSetState, node: str) -> tuple[Note, ...]:
@@ -56,8 +53,7 @@ def describe_removed_volume(state: StatefulSetState, pod: str) -> str:
 def _has_pre_stop_hook(state: StatefulSetState) -> bool:
     """A pod has the hooks of the template from which it was created."""
     containers = (container for pod in state.pods.values() for container in pod["spec"]["containers"])
-    commands = (hook(container, "preStop") for container in (state.etcd.template, *containers))
-    return any(command and not _ONLY_SLEEPS.fullmatch(command) for command in commands)
+    return any(map(acting_hook, (state.etcd.template, *containers)))
 
 
 def _terminating_pvcs(state: StatefulSetState, pod: str) -> list[str]:

@@ -98,15 +98,8 @@ def test_non_persistent_data_volume_is_reported(
 ) -> None:
     state = seen(provider, read_set(made), config=config, budgets=({"metadata": {"name": "b"}},))
     assert lost in state.loss_with_pod("etcd-0")
-    unknown = "" if config else "it is unknown whether the data outlives the pod: there is no API server"
-    assert provider.loss_reason("etcd-0") == (state.loss_with_pod("etcd-0") if lost else unknown)
     messages = [f.message for f in drift(state, ClusterState("t")) if "the data" in f.message]
     assert len(messages) == bool(lost)
-    if lost:
-        with pytest.raises(ProviderError, match="etcd-0: "):
-            checked(provider.plan_stop_all())
-        with pytest.raises(ProviderError, match="etcd-2: "):
-            checked(provider.plan_upgrade("etcd-2", "3.6.17"))
 
 
 @pytest.mark.parametrize(

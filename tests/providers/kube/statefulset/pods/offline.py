@@ -15,6 +15,7 @@ from etcdtui.providers.kube.statefulset import provider_base
 from etcdtui.providers.kube.statefulset.data import data_dir_search
 from etcdtui.providers.kube.statefulset.data.data_dir import DataDir
 from etcdtui.providers.kube.statefulset.observe import reader
+from etcdtui.providers.kube.statefulset.pods.admission import template_pod
 from etcdtui.providers.kube.statefulset.settings import trial_start
 from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.suggestions import Kubectl
@@ -71,7 +72,7 @@ class Objects:
                 }
                 self.objects[f"{core}/pods/{pod}"] = {
                     "metadata": {**meta, "name": pod, "uid": f"pod-{pod}"},
-                    "spec": spec["template"]["spec"],
+                    "spec": template_pod(made, pod)["spec"],
                     "status": status,
                 }
 

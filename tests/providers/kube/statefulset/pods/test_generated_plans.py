@@ -14,8 +14,9 @@ from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.shared.nodes.comeback import check_comeback
 from etcdtui.providers.kube.provider import KubeProvider
-from tests.ops.reviews import review
+from tests.ops.reviews import review, reviewed, with_reader
 from tests.providers.kube.sets import DEVIATIONS, SIZE, pairs, refusal, shape_of
 from tests.providers.kube.statefulset.pods.offline import BY_ID, SPACE, Objects, deletes
 from tests.providers.kube.statefulset.pods.offline import offline as offline
@@ -137,7 +138,8 @@ def plans(provider: KubeProvider, state: ClusterState) -> Iterator[tuple[str, Pl
         for row in state.rows if action.scope.value == "node" else (None,):
             what = " ".join((name, row.name if row else "", *map(str, options.values())))
             try:
-                yield what, action.plan(Request(state, provider, row, options, "p"))
+                request = Request(state, provider, row, options, "p")
+                yield what, reviewed(action.plan(request), with_reader(request), check_comeback)
             except EtcdtuiError as error:
                 yield what, str(error)
 

@@ -8,17 +8,14 @@ from kubernetes.utils.quantity import parse_quantity
 
 from etcdtui.errors import GuardRefused
 from etcdtui.model.findings.codes import Code
-from etcdtui.model.findings.statefulset import drift
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.nodes import PodReturns, RestartNode
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Plan, Step
-from etcdtui.ops.shared.statefulset.startable import check_pods_return
+from etcdtui.ops.shared.nodes.comeback import check_comeback
 from etcdtui.providers.kube.connection.api import ApiError, ApiForbidden
-from etcdtui.providers.kube.statefulset.observe.facts import collect_facts
 from etcdtui.providers.kube.statefulset.observe.resources import quantity
 from etcdtui.providers.kube.statefulset.pods.admission import judge_refusal
-from etcdtui.providers.parts.orchestration import Denial
 from tests.ops.reviews import reviewed, with_reader
 from tests.providers.kube.sets import Shape
 from tests.providers.kube.statefulset.pods.offline import Objects, offline  # noqa: F401
@@ -55,12 +52,11 @@ def test_dry_run_for_three_pods_is_judged(status, response, expected):
     error = ApiError("failed", "", status)
     error.response = response
     pod = {"spec": {"containers": [{"resources": {"limits": {"memory": "512Mi"}}}] * 2}}
-    results = {
-        "certain": Denial(response, True),
-        "likely": Denial(response, False),
-        "unknown": Unknown("failed"),
-    }
-    assert judge_refusal(error, [pod] * 3) == results.get(expected)
+    found = judge_refusal(error, [pod] * 3)
+    if expected in ("certain", "likely"):
+        assert (response in found.reason, found.is_certain) == (True, expected == "certain")
+    else:
+        assert found == (expected and Unknown("failed"))
 
 
 def test_quantities_are_read_like_the_kubernetes_client_does():
@@ -83,10 +79,10 @@ def test_working_pods_keep_their_template_while_the_new_one_fails(offline, reaso
     api.objects[f"{PODS}/etcd-2"]["status"] = {"phase": "Pending", "containerStatuses": [waiting]}
     provider = offline(api)
     state = seen(provider, api.shape)
-    findings = drift(list(collect_facts([provider.state()], state, {})), state, 0)
+    findings = provider.findings(state)
     assert [finding.remedies for finding in findings if finding.code is Code.POD_OUTDATED] == [()]
     for node, expected in (("etcd-0", is_guarded), ("etcd-2", False)):
-        plan = reviewed(plan_of(RestartNode(node, "")), Request(state, provider), check_pods_return)
+        plan = reviewed(plan_of(RestartNode(node, "")), Request(state, provider), check_comeback)
         assert any(refusal.check.is_a(PodReturns) for refusal in plan.refusals) == expected
 
 
@@ -126,7 +122,7 @@ def test_pod_is_not_deleted_if_it_needs_an_object_that_is_gone(offline, volume, 
     provider = offline(api)
     request = with_reader(Request(seen(provider, api.shape), provider))
     with pytest.raises(GuardRefused, match=problem) if problem else nullcontext():
-        assert not reviewed(plan_of(RestartNode("etcd-1", "")), request, check_pods_return).refusals
+        assert not reviewed(plan_of(RestartNode("etcd-1", "")), request, check_comeback).refusals
 
 
 @pytest.mark.parametrize(("error", "needs_waiver"), [(ApiForbidden, False), (ApiError, True)])
@@ -143,6 +139,6 @@ def test_secret_that_fails_to_be_read_needs_a_waiver(offline, monkeypatch, error
     monkeypatch.setattr(api, "find", find)
     provider = offline(api)
     request = with_reader(Request(seen(provider, api.shape), provider))
-    plan = reviewed(plan_of(RestartNode("etcd-1", "")), request, check_pods_return)
+    plan = reviewed(plan_of(RestartNode("etcd-1", "")), request, check_comeback)
     shown = [refusal.reason for refusal in plan.refusals if refusal.overridable] or plan.notes
     assert (bool(plan.refusals), "no Secret for you" in str(shown)) == (needs_waiver, True)
