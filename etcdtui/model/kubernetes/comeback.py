@@ -148,8 +148,8 @@ def _data_problems(evidence: Evidence, name: str, pod: PodFacts) -> Iterator[Obs
     if loss:
         text = f"only the template has a persistent volume; in the running pod, {loss}"
         yield Obstacle(Lack.DATA, text, _REPLACE, origin=Origin.OTHER_PLACE)
-    elif unread := evidence.unread_settings:
-        yield _doubt(unread)
+    elif evidence.unread_settings and not running[0].path:
+        yield _doubt(evidence.unread_settings)
     elif change := _move(pod, next_loss):
         remedy = f"undo that change of StatefulSet {evidence.manifest.name}, or replace the member"
         yield Obstacle(Lack.DATA, change, remedy, origin=Origin.OTHER_PLACE)
@@ -167,7 +167,9 @@ def _data_problems(evidence: Evidence, name: str, pod: PodFacts) -> Iterator[Obs
 
 def _doubt(unread: Unknown) -> Obstacle:
     text = f"it is unknown whether the data outlives the pod ({unread.reason})"
-    return Obstacle(Lack.DATA, text, "check your permissions, or try again", is_certain=False, origin=Origin.UNREAD)
+    return Obstacle(
+        Lack.DATA, text, "check your permissions, or try again", is_certain=False, origin=Origin.UNREAD
+    )
 
 
 def _move(pod: PodFacts, next_loss: str) -> str:
@@ -238,7 +240,9 @@ def _other_identity(evidence: Evidence, pod: PodFacts) -> Iterator[Obstacle]:
         if old and new and old != new and not is_listed:
             text = f"the template changes {setting} from {old} to {new}"
             remedy = "undo that change"
-            yield Obstacle(Lack.CLUSTER, text, remedy, is_certain=False, origin=Origin.SETTINGS, terms=setting)
+            yield Obstacle(
+                Lack.CLUSTER, text, remedy, is_certain=False, origin=Origin.SETTINGS, terms=setting
+            )
 
 
 def _unpublished_name(evidence: Evidence, pod: PodFacts) -> Iterator[Obstacle | Unknown]:

@@ -14,7 +14,8 @@ from etcdtui.ops.engine.assurances import Assurance, Stake
 from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts, optional
 from etcdtui.ops.engine.stakes import nodes_at_stake
-from etcdtui.ops.shared.statefulset.avoided import is_avoided
+from etcdtui.ops.shared.nodes.pod_repairs import is_avoided
+from etcdtui.ops.shared.nodes.repairs import is_repaired
 
 
 def check_comeback(facts: Facts) -> Answers:
@@ -32,7 +33,8 @@ def check_comeback(facts: Facts) -> Answers:
     for name, comeback in comebacks.items():
         yield Assurance(Stake.STOP, name, comeback.keeps_data)
         for obstacle in comeback.obstacles:
-            if not is_avoided(obstacle, name, facts):
+            is_gone = obstacle.origin is Origin.NODE and is_repaired(obstacle, name, facts)
+            if not (is_gone or is_avoided(obstacle, name, facts)):
                 hindered.setdefault(obstacle, []).append(name)
 
     yield from map(optional, dict.fromkeys(fact for found in comebacks.values() for fact in found.unread))

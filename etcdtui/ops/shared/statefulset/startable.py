@@ -1,6 +1,5 @@
 """Keeps a plan from starting pods that must wait."""
 
-
 from etcdtui.ops.arguments.recovery import EndOperation
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.checks.archived_data import unfinished_rebuild

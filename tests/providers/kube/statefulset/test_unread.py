@@ -14,7 +14,9 @@ from etcdtui.model.findings.safe_advice import RISKY_FIXES
 from etcdtui.model.state.topology import join_rows
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.model.waivers import Risk
+from etcdtui.ops.actions.nodes.start_all import check_start_all
 from etcdtui.ops.engine.action import Request
+from etcdtui.ops.shared.nodes.comeback import check_comeback
 from etcdtui.ops.shared.statefulset.lost_pods import with_lost_pods
 from etcdtui.providers.kube.connection.api import ApiError, ApiForbidden
 from etcdtui.providers.kube.statefulset.bitnami import image_scripts
@@ -28,7 +30,7 @@ from etcdtui.providers.operation import Operation
 from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
 from etcdtui.runtime.session import Session
 from tests.model.build import up
-from tests.ops.reviews import review
+from tests.ops.reviews import review, reviewed, with_reader
 from tests.providers.kube.sets import Shape
 from tests.providers.kube.statefulset.pods.offline import BY_ID, SPACE, Objects
 from tests.providers.kube.statefulset.pods.offline import offline as offline
@@ -101,7 +103,8 @@ def diagnose(provider, state):
 
 
 def plan(provider, state, action, node=""):
-    return BY_ID[action].plan(Request(state, provider, state.row_of_node(node), {}, "p"))
+    request = Request(state, provider, state.row_of_node(node), {}, "p")
+    return reviewed(BY_ID[action].plan(request), with_reader(request), check_comeback, check_start_all)
 
 
 def is_refused(provider, state, *action):

@@ -114,7 +114,9 @@ class Machines:
             raise
         # An autoscaler may add a node, and some drivers still attach such a volume.
         remedy = "make sure that a Kubernetes node can run the pod with its volume"
-        obstacle = comeback.Obstacle(comeback.Lack.START, problem, remedy, is_certain=False, origin=comeback.Origin.PLACEMENT)
+        obstacle = comeback.Obstacle(
+            comeback.Lack.START, problem, remedy, is_certain=False, origin=comeback.Origin.PLACEMENT
+        )
         return [obstacle] if problem else []
 
     def _template_problem(self, spec: Json, volumes: Sequence[Json]) -> str:

@@ -1,6 +1,5 @@
 """Describes what Kubernetes does after a pod is stopped or removed, as far as the objects show it."""
 
-
 from etcdtui.model.kubernetes.statefulset import INVALID_IMAGE
 from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.text import name_list

@@ -72,7 +72,10 @@ class Objects:
                 }
                 self.objects[f"{core}/pods/{pod}"] = {
                     "metadata": {**meta, "name": pod, "uid": f"pod-{pod}"},
-                    "spec": template_pod(made, pod)["spec"],
+                    "spec": {
+                        **spec["template"]["spec"],
+                        "volumes": template_pod(made, pod)["spec"]["volumes"],
+                    },
                     "status": status,
                 }
 
