@@ -31,11 +31,11 @@ KINDS = ("full probes", "inspections", "other commands", "requests to etcd", "ro
 LIMITS = {
     "c": (1, 1, 10, 3, 0),
     "c, stopped": (1, 1, 11, 4, 0),
-    "x": (0, 0, 1, 1, 1),
+    "x": (1, 0, 4, 1, 0),
     "x, y": (1, 0, 3, 6, 8),
     "s": (1, 1, 2, 2, 2),
     "s, y": (2, 1, 4, 6, 10),
-    "r": (1, 1, 6, 1, 2),
+    "r": (1, 1, 7, 1, 2),
     "r, y": (3, 1, 5, 6, 11),
 }
 """By `KINDS`. Commands are counted on the member's own host, which gets the most.

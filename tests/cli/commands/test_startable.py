@@ -20,16 +20,28 @@ def test_member_whose_files_are_gone_keeps_serving_until_it_is_stopped_on_purpos
     for words in (("restart", "n2"), ("restart", "n3"), ("rolling-restart",)):
         done = demo(*words, "demo", "--yes")
         assert done.returncode == exit_codes.REFUSED and "would not start again" in done.stderr, done.stderr
+    assert demo("stop", "n2", "demo", "--dry-run", "--waive", "keeps-data").returncode == 0
+
+
+@pytest.mark.slow
+def test_members_whose_files_were_replaced_by_copies_are_stopped_only_for_a_repair(demo):
+    """etcd exits within half a minute if its directories are gone, but it does not notice a copy."""
+    snapshot = str(demo.root / "saved.db")
+    assert demo("snapshot", "save", snapshot, "demo").returncode == 0
+    for name in ("n2", "n3"):
+        member = demo.demo / name / "member"
+        shutil.copytree(member.rename(demo.root / name), member, ignore=shutil.ignore_patterns("*.tmp"))
 
     assert "none expected: the data stays on disk" in demo("stop", "n1", "demo", "--dry-run").stdout
-    for name, lost in (("n2", "database"), ("n3", "WAL")):
-        done = demo("stop", name, "demo", "--dry-run")
-        assert done.returncode == exit_codes.REFUSED
-        assert f"the {lost} that etcd has open was deleted" in " ".join((done.stdout + done.stderr).split())
-    assert demo("stop", "n2", "demo", "--dry-run", "--waive", "keeps-data").returncode == 0
+    done = demo("stop", "n2", "demo", "--dry-run")
+    assert done.returncode == exit_codes.REFUSED and "would be lost" in done.stdout + done.stderr
     # n1 alone is no quorum, so it may lack acknowledged writes.
     assert demo("stop-all", "demo", "--yes", "--override", "demo").returncode == exit_codes.REFUSED
     assert "data-lost-at-stop" in demo("diagnose", "demo", "-o", "json").stdout
+
+    for repair in (("replace-member", "n2"), ("restore", snapshot, "--waive", "quorum-after-loss")):
+        done = demo(*repair, "demo", "--dry-run")
+        assert done.returncode == 0, done.stdout + done.stderr
 
 
 def test_local_member_whose_binary_is_gone_is_not_restarted(cli, tmp_path):

@@ -11,6 +11,8 @@ import pytest
 from etcdtui.config.remote import SshHost
 from etcdtui.model.cluster import RunState
 from etcdtui.model.leftovers import MADE_LIST
+from etcdtui.model.state.comeback import Comeback
+from etcdtui.model.state.host_comeback import STAYS
 from etcdtui.ops.actions.settings.set_unset import running_quota
 from etcdtui.runtime.member_config import settings_report
 from tests.labs.hosts.lab import Lab
@@ -195,6 +197,7 @@ def test_settings_are_changed_or_refused_for_the_layout(hosts: Lab, tmp_path: Pa
         cluster.up()
         with opened(hosts, tmp_path) as seen:
             seen.settled()
+            assert seen.provider.inspector.comebacks(["n1"], seen.session.state()) == {"n1": Comeback(STAYS)}
             # Planning these checks that the files and settings allow a restart.
             if "stop" not in layout.refused:
                 seen.session.prepare("restart-node", seen.row("n1"))
