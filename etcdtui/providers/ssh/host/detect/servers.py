@@ -78,6 +78,15 @@ def server_of_etcd(distribution: Distribution, data_dir: str, found: Server | No
     return replace(server, root=root) if root != data_dir else server
 
 
+def next_etcd_dir(server: Server, probe: ProbeResult, read: ReadFile) -> str:
+    """Return the data directory of the service's next start. Behind a wrapper, only the present one shows."""
+    for service in _services(probe, read):
+        is_direct = posixpath.basename("".join(service.argv[:1])) == server.distribution.program
+        if service.name == server.service and is_direct:
+            return _server(server.distribution, service, probe, read)[0].etcd_dir
+    return server.etcd_dir
+
+
 def etcd_settings(server: Server, host_name: str, read: ReadFile) -> dict[str, str]:
     """Return the settings that the server gives to etcd, as far as they are known without a process."""
     if server.distribution.is_rancher:

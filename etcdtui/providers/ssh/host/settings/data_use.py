@@ -12,8 +12,9 @@ from etcdtui.model.settings.effective import Launch, resolve
 from etcdtui.providers.preludes import EXISTS
 from etcdtui.providers.script import Script, script_file
 from etcdtui.providers.ssh.host.detect.detection import DetectedService
-from etcdtui.providers.ssh.host.detect.probe import ProbedProcess, host_path
+from etcdtui.providers.ssh.host.detect.probe import ProbedProcess, ProbeResult, host_path
 from etcdtui.providers.ssh.host.detect.removals import removals
+from etcdtui.providers.ssh.host.detect.servers import next_etcd_dir
 from etcdtui.providers.ssh.host.detect.shell_command import is_server
 from etcdtui.providers.ssh.host.detect.unit import shown_commands, start_of
 
@@ -34,15 +35,22 @@ class Running(NamedTuple):
     process: ProbedProcess
     launch: Launch
     cwd: str
-    unit: Mapping[str, str]
+    probe: ProbeResult
     texts: Mapping[str, str]
     """The files that were read, by path."""
+
+    @property
+    def unit(self) -> Mapping[str, str]:
+        return self.probe.unit
+
+    def read(self, path: str) -> str:
+        return self.texts.get(path, "")
 
     @property
     def start_text(self) -> str:
         """The command of the unit, and the scripts in it."""
         commands = list(shown_commands(self.unit.get("ExecStart", "")))
-        scripts = (self.texts.get(words[0], "") for words in commands)
+        scripts = (self.read(words[0]) for words in commands)
         return "\n".join((*map(" ".join, commands), *scripts))
 
 
@@ -72,7 +80,7 @@ def _configured(running: Running) -> tuple[str, str, Mapping[str, str] | None]:
     """Return the data and WAL directories, with the mounts of their container; None for paths of the host."""
     service, process, launch = running.service, running.process, running.launch
     if service.server is not None:
-        return service.data_dir, service.wal_dir, None
+        return next_etcd_dir(service.server, running.probe, running.read), service.wal_dir, None
     if service.container is not None:
         data_dir, wal_dir, *_ = (*service.inner_dirs, "", "")
         return data_dir, wal_dir, service.container.mounts
@@ -208,11 +216,11 @@ def _unit_disposals(
     ):
         yield from (Disposal(path, f"PrivateTmp of {unit}") for path in _PRIVATE)
 
-    variables = start_of(running.unit, lambda path: running.texts.get(path, "")).env
+    variables = start_of(running.unit, running.read).env
     commands = {hook: properties.get(hook, "") for hook in _HOOKS}
     commands["ExecStart"] = running.unit.get("ExecStart", "")
     for hook, shown in commands.items():
         for words in shown_commands(shown):
-            script = scripts.get(words[0]) or running.texts.get(words[0], "")
+            script = scripts.get(words[0]) or running.read(words[0])
             for pattern, is_certain in removals(words, script, variables, running.cwd):
                 yield Disposal(pattern, f"{hook} of {unit}", is_certain)

@@ -106,7 +106,7 @@ def read_config(host: Host, probe: ProbeResult | None = None) -> NodeConfig:
     items += [("mode", path) for path in dict.fromkeys(sources) if path]
 
     running = process and data_use.Running(
-        service, process, launch, cwd, probe.unit, {**host.detection.files, **texts}
+        service, process, launch, cwd, probe, {**host.detection.files, **probe.texts, **texts}
     )
     use = data_use.next_place(running) if running else DataUse(unread="its etcd has no process")
     items += data_use.requests(use, service.unit)

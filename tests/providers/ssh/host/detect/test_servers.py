@@ -6,6 +6,7 @@ from etcdtui.config.remote import SshHost
 from etcdtui.model.cluster import RunState
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, detect, exclude_unrelated_processes
 from etcdtui.providers.ssh.host.detect.probe import parse_probe
+from etcdtui.providers.ssh.host.detect.servers import next_etcd_dir
 from etcdtui.providers.ssh.host.detect.status import describe
 from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from tests.providers.ssh.host.detect.canned import listed
@@ -65,6 +66,14 @@ def test_running_server_overrules_an_edited_configuration():
         running + unit("k3s", "/bin/k3s server"), {CONFIG: "data-dir: /new"} | etcd_in("/srv/k")
     )
     assert detected.data_dir == "/srv/k/server/db/etcd" and [own.pid for own in probe.processes] == [20]
+
+
+@pytest.mark.parametrize(("command", "root"), [("/bin/k3s server", "/new"), ("/opt/wrapper", "/srv/k")])
+def test_next_start_has_the_edited_configuration_unless_a_wrapper_decides(command, root):
+    running = process("k3s-server", "0::/system.slice/k3s.service", "k3s server", cwd="/srv/k/server")
+    files = {CONFIG: "data-dir: /new"} | etcd_in("/srv/k")
+    detected, probe = found(running + unit("k3s", command), files)
+    assert next_etcd_dir(detected.server, probe, lambda path: files.get(path, "")) == f"{root}/server/db/etcd"
 
 
 @pytest.mark.parametrize(

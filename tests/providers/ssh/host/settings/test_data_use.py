@@ -16,7 +16,7 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.host.detect.containers import Container
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
-from etcdtui.providers.ssh.host.detect.probe import ProbedProcess
+from etcdtui.providers.ssh.host.detect.probe import ProbedProcess, ProbeResult
 from etcdtui.providers.ssh.host.settings import data_use
 
 pytestmark = pytest.mark.skipif(not Path("/proc/self/fd").is_dir(), reason="hosts run Linux")
@@ -41,7 +41,7 @@ def judged(data_dir, service=PROCESS, *, shown="", flags=(), unit=None, mounts=N
     is_exact = not service.has_image
     launch = Launch(of_argv(argv, "unit"), argv if is_exact else (), is_complete=not service.contained)
     process = ProbedProcess(os.getpid(), argv, mounts=mounts or {})
-    running = data_use.Running(service, process, launch, "/", unit or {}, {})
+    running = data_use.Running(service, process, launch, "/", ProbeResult(unit=unit or {}), {})
     place = data_use.next_place(running)
 
     def inspect(kind, value):
