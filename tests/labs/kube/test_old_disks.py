@@ -51,6 +51,34 @@ def test_start_all_is_refused_if_a_majority_of_volumes_was_rolled_back(place: Pl
         assert all(name.endswith("-etcdtui") for name in place.pods())
 
 
+def test_start_all_is_refused_if_all_volumes_were_rolled_back(place: Place, tmp_path: Path) -> None:
+    place.config_files(3, image=image())
+    place.wait_ready(3)
+    volumes = settings.from_environment().state_dir / "volumes"
+    names = [pvc["spec"]["volumeName"] for pvc in place.get("pvc")["items"]]
+    folders = [
+        volumes / Path(place.get("pv", name)["spec"]["hostPath"]["path"]).name / "data" for name in names
+    ]
+    with console_on(place, tmp_path) as console:
+        console.ready(3)
+        stop(console, place)
+        for number, folder in enumerate(folders):
+            shutil.copytree(folder, tmp_path / str(number))
+        assert [isinstance(given.basis, str) for given in console.prepare("start-all").assurances] == [
+            True
+        ] * 3
+        console.do("start-all")
+
+        place.etcdctl("put", "color", "blue")
+        stop(console, place)
+        for number, folder in enumerate(folders):
+            shutil.rmtree(folder)
+            shutil.copytree(tmp_path / str(number), folder)
+        refused = console.session.execute(console.prepare("start-all"), override="test")
+        assert (refused.outcome, refused.loses_data) == (Outcome.REFUSED, True), refused.message
+        assert "has gone back" in refused.message
+
+
 def test_cluster_is_recovered_from_the_only_volume_with_data(place: Place, tmp_path: Path) -> None:
     place.config_files(3, image=image())
     place.wait_ready(3)
