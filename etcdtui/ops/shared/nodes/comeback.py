@@ -50,13 +50,21 @@ def _refuse_losses(losses: Mapping[Obstacle, Sequence[str]], state: ClusterState
     rows = [row for nodes in losses.values() for row in map(state.row_of_node, nodes) if row is not None]
     is_covered = state.members_known and after_losing(state, rows).has_quorum
 
-    for obstacle, nodes in losses.items():
+    # Each pod has its own PVC, so one mistake gives several reasons.
+    groups: dict[Obstacle, list[Obstacle]] = {}
+    for obstacle in losses:
+        kind = obstacle if obstacle.origin is Origin.NODE else obstacle._replace(reason="")
+        groups.setdefault(kind, []).append(obstacle)
+
+    for obstacle, *others in groups.values():
+        nodes = list(dict.fromkeys(name for each in (obstacle, *others) for name in losses[each]))
+        reason = obstacle.reason + ("; likewise for the others" if others else "")
         lift = Lift.WAIVER
         if not is_covered:
             # Without any volume, not even a restore brings the cluster back.
             lift = Lift.REPAIR if obstacle.origin is Origin.EPHEMERAL else Lift.DATA_LOSS
         verb = "would" if obstacle.is_certain else "may"
-        text = f"the data of {name_list(nodes)} {verb} be lost: {obstacle.reason}; {obstacle.remedy}"
+        text = f"the data of {name_list(nodes)} {verb} be lost: {reason}; {obstacle.remedy}"
         yield Refusal(sanitize(text, 700), lift, check=Check(KeepsData.check), subjects=tuple(nodes))
 
 
