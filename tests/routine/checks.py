@@ -3,6 +3,7 @@
 import contextlib
 import sqlite3
 import subprocess
+from pathlib import Path
 
 from etcdtui.ops.shared.backups.retention import Kept
 from etcdtui.runtime.monitoring.history import UNCHANGED_RECORD_INTERVAL
@@ -22,7 +23,8 @@ def backups_are_bounded(month: Month) -> None:
     limit = (KEEP + 1) * (month.restores + 1) + doubts + MAX_DOUBTS * month.restores
 
     def names() -> list[str]:
-        return sorted(file.name for file in month.backups.iterdir() if file.suffix != ".saving")
+        files = filter(Path.is_file, month.backups.iterdir())
+        return sorted(file.name for file in files if file.suffix != ".saving")
 
     # Each snapshot has a record. The recorder may be between a save and its retention.
     wait_until(lambda: len(names()) <= 2 * limit, lambda: f"at most {limit} snapshots in {names()}", 5)

@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from etcdtui.errors import EtcdtuiError, GuardRefused, StepCancelled
-from etcdtui.model.cluster import ClusterState
+from etcdtui.errors import EtcdtuiError, GuardRefused, ProviderError, StepCancelled
+from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.notes import Note, StepResult, effect, warning
 from etcdtui.model.releases.upgrade import lowest
 from etcdtui.model.releases.versions import parse_version
@@ -117,7 +117,7 @@ def _deletes_quorum(plan: Plan, state: ClusterState) -> bool:
 
     voters = [row.node for row in state.voters] if state.members_known else list(state.nodes)
     ended = [pod for pod in voters if pod and any(pod.is_named(step.node) for step in ending)]
-    return len(ended) >= quorum_of(len(voters))
+    return bool(ended) and len(ended) >= quorum_of(len(voters))
 
 
 def _ends_pod(step: Step) -> bool:
@@ -150,6 +150,11 @@ def _save_first(args: SaveFirst, context: Context) -> StepResult:
 def _save(args: SaveFirst, context: Context) -> StepResult:
     """Once the snapshot is stored, its flaws are warnings: they change neither the plan nor its exit code."""
     state = context.state()
+    denied = [row for row in state.rows if row.state is State.NOT_PERMITTED]
+    if denied and not state.answers:
+        problem = sanitize(f"{denied[0].name} denies access: {denied[0].reading.reason}", 400)
+        raise ProviderError(problem, "log in as a user with etcd's root role")
+
     row = save_snapshot.source(state)
     to = Destination(SnapshotStore.at(args.place), args.cluster, recipient=args.recipient, keep=KEEP)
     progress = progress_reporter(save_snapshot.status_of(row).db_size, is_estimate=True)

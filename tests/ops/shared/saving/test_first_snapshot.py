@@ -5,9 +5,10 @@ from dataclasses import replace
 import pytest
 
 from etcdtui.config.profiles import Snapshots
-from etcdtui.model.cluster import State
+from etcdtui.model.cluster import ClusterState, State
 from etcdtui.ops.actions.rolling import plan_upgrade
 from etcdtui.ops.arguments.backups import SaveFirst
+from etcdtui.ops.arguments.bootstrap import RunBootstrapStep
 from etcdtui.ops.arguments.members import DecommissionNode, NodeDecommissioned, RemoveMember
 from etcdtui.ops.arguments.nodes import KillNode, QuorumAfterLoss, RestartNode, StopAll, StopNode
 from etcdtui.ops.arguments.settings import Reconfigure, Restart
@@ -92,6 +93,10 @@ def test_hosts_and_rebuilds_need_none_but_a_teardown_does():
     assert not saves(passed(plan_of([STOP_ALL]), provider=ManagingProvider))
     assert not saves(passed(plan_of(restarts(1, 2, 3), "restore")))
     assert saves(passed(plan_of(restarts(1), "destroy")))
+
+
+def test_bootstrap_has_no_quorum_to_lose():
+    assert not saves(passed(plan_of([step(RunBootstrapStep("pods"))], "bootstrap"), ClusterState("lab")))
 
 
 def test_only_a_change_of_the_minor_version_saves_a_snapshot():
