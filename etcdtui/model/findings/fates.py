@@ -66,7 +66,7 @@ _BY_FATE: dict[Fate, tuple[str, ...]] = {
         "HTTP API", "file permissions", "refused requests", "database size", "compaction", "snapshots",
         "alerts", "fragmentation", "slow watchers", "restore", "placement", "initial state", "known issues",
         "access", "durability", "number of voters", Code.QUOTAS_DIFFER, Code.CERTIFICATE_EXPIRING,
-        Code.CERTIFICATE_BREAKS_GATEWAY,
+        Code.CERTIFICATE_BREAKS_GATEWAY, "data in use",
     ),
 }  # fmt: skip
 EXPLAINS = {kind: fate for fate, kinds in _BY_FATE.items() for kind in kinds}
