@@ -83,7 +83,7 @@ class Ledger(Writer):
         time.sleep(0.5)
         return self._site.client_urls() or [_NOWHERE]
 
-    def result(self) -> Result:
+    def result(self, timeout: float) -> Result:
         """Wait for every member, and look for each acknowledged write on it."""
 
         def tally():
@@ -91,7 +91,7 @@ class Ledger(Writer):
             return len(urls) == self._size and self.verify(urls, timeout=3)
 
         try:
-            found = wait_until(tally, "all members serve", 30, 0.5, ignore=EtcdError)
+            found = wait_until(tally, "all members serve", timeout, 0.5, ignore=EtcdError)
         except TimeoutError:
             return Result(self.count, is_back=False)
         return Result(found.acknowledged, len(found.lost))
@@ -141,7 +141,7 @@ def check_by_hand(site: Site, change: Change) -> int:
             if trial.before:
                 trial.before(site)
             site.by_hand(trial.review)
-            result = ledger.result()
+            result = ledger.result(timeout=30)
 
         is_harmless = verdict_of(trial, result) is Verdict.INTACT
         is_wrong = is_harmless != trial.is_harmless
@@ -164,7 +164,8 @@ def _attempt(site: Site, trial: Trial, ledger: Ledger) -> tuple[Result | None, l
     is_done = code in (exit_codes.DONE, exit_codes.WARNINGS)
     if trial.review == "stop-all" and is_done:
         _run_if_accepted(site, "start-all", story)
-    return ledger.result()._replace(is_done=is_done), story
+    # etcdtui has waited for the members already.
+    return ledger.result(timeout=5)._replace(is_done=is_done), story
 
 
 def _run_if_accepted(site: Site, line: str, story: list[str]) -> int | None:
