@@ -103,7 +103,9 @@ def _displaced(use: DataUse) -> Obstacle | None:
 
     is_deleted = any(file.is_deleted for file in (use.database, *use.wal) if file is not None)
     way = (
-        "replace the member or restore" if is_deleted else "make its settings and mounts lead to these files"
+        "restore it, or stop and replace the member"
+        if is_deleted
+        else "make its settings and mounts lead to these files"
     )
     reason = sanitize(f"{what}, and its next start uses {directory}", 500)
     return Obstacle(Lack.DATA, reason, f"{_SAVE}, then {way}", ends_with_data=True)

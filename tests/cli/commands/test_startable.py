@@ -27,7 +27,7 @@ def test_member_whose_files_are_gone_keeps_serving_until_it_is_stopped_on_purpos
 def test_members_whose_files_were_replaced_by_copies_are_stopped_only_for_a_repair(demo):
     """etcd exits within half a minute if its directories are gone, but it does not notice a copy."""
     snapshot = str(demo.root / "saved.db")
-    assert demo("snapshot", "save", snapshot, "demo").returncode == 0
+    assert demo("snapshot", "save", "demo", "--file", snapshot).returncode == 0
     for name in ("n2", "n3"):
         member = demo.demo / name / "member"
         shutil.copytree(member.rename(demo.root / name), member, ignore=shutil.ignore_patterns("*.tmp"))
@@ -39,7 +39,10 @@ def test_members_whose_files_were_replaced_by_copies_are_stopped_only_for_a_repa
     assert demo("stop-all", "demo", "--yes", "--override", "demo").returncode == exit_codes.REFUSED
     assert "data-lost-at-stop" in demo("diagnose", "demo", "-o", "json").stdout
 
-    for repair in (("replace-member", "n2"), ("restore", snapshot, "--waive", "quorum-after-loss")):
+    for repair in (
+        ("replace-member", "n2", "--diverged"),
+        ("restore", snapshot, "--waive", "quorum-after-loss"),
+    ):
         done = demo(*repair, "demo", "--dry-run")
         assert done.returncode == 0, done.stdout + done.stderr
 
@@ -86,4 +89,7 @@ def test_process_whose_log_directory_is_gone_is_not_restarted(cli, tmp_path):
         done = cli("restart", "n1", "db", "--yes", "--override", "db", HOME=str(tmp_path))
         assert done.returncode == exit_codes.REFUSED, done.stderr
         assert f"needs the missing directory {tmp_path / 'gone'}" in done.stderr
+        done = cli("stop", "n1", "db", "--dry-run", "--override", "db", HOME=str(tmp_path))
+        assert "needs the missing directory" in done.stdout, done.stdout
+        assert "none expected: the data stays on disk" in done.stdout
         cluster.etcdctl("put", "still", "serving")

@@ -108,7 +108,7 @@ def read_config(host: Host, probe: ProbeResult | None = None) -> NodeConfig:
     running = process and data_use.Running(
         service, process, launch, cwd, probe, {**host.detection.files, **probe.texts, **texts}
     )
-    use = data_use.next_place(running) if running else DataUse(unread="its etcd has no process")
+    use = data_use.next_place(running) if running else DataUse(unread="its service has no etcd process")
     items += data_use.requests(use, service.unit)
     if ca := paths.get("trusted-ca-file"):
         items.append(("kubeadm", ca))

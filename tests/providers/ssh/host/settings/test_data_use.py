@@ -66,6 +66,10 @@ def test_data_stays_also_behind_a_symlink(data, tmp_path):
     assert judged(data) == judged(tmp_path / "link") == (STAYS, (), ())
 
 
+def test_relative_path_is_below_the_working_directory(data):
+    assert judged(data.relative_to("/")).keeps_data == STAYS
+
+
 def test_deleted_data(data):
     shutil.rmtree(data / "member" / "wal")
     assert "the WAL that etcd has open was deleted" in reason(judged(data))
