@@ -94,7 +94,7 @@ def test_stop_all_saves_the_replica_count_for_start_all(console: Console, three:
     result = console.session.execute(plan, override="test")
     assert result.outcome.value == "done", result.message
     (saved,) = (directory_for("test") / "before-change").glob("*.db")
-    assert snapshot_status(saved).revision and str(saved) in result.summary.details[0]
+    assert snapshot_status(saved).sha256 and str(saved) in result.summary.details[0]
     wait_until(lambda: not three.pods(), "no pod is left", 30, 0.5)
     with_annotation = three.get("statefulset", "etcd")["metadata"]["annotations"]
     assert with_annotation["etcdtui/stopped-from"] == "3"

@@ -127,6 +127,9 @@ def _ends_pod(step: Step) -> bool:
 
 def _may_serve(state: ClusterState, steps: Sequence[Step]) -> bool:
     """A cluster that denies us access may well serve, unless the plan itself is the repair of that."""
+    if not state.answers and all(node.run_state.has_ended for node in state.nodes):
+        return False
+
     service = service_of(state)
     is_offline = any(edit.restart is Restart.OFFLINE for edit in all_args(steps, Reconfigure))
     return service is Service.SERVING or not (service.is_outage or is_offline)

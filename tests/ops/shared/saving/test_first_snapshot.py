@@ -99,6 +99,11 @@ def test_bootstrap_has_no_quorum_to_lose():
     assert not saves(passed(plan_of([step(RunBootstrapStep("pods"))], "bootstrap"), ClusterState("lab")))
 
 
+def test_teardown_needs_none_once_the_pods_are_gone():
+    gone = ClusterState("lab", provider_error="no StatefulSet")
+    assert not saves(passed(plan_of([step(RunBootstrapStep("pvcs"))], "destroy"), gone))
+
+
 def test_only_a_change_of_the_minor_version_saves_a_snapshot():
     def first_step(version, running=("3.5.32", "3.5.32"), **options):
         request = Request(
