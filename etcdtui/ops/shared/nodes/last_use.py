@@ -8,7 +8,7 @@ from collections.abc import Collection, Mapping, Sequence
 from itertools import takewhile
 from typing import NamedTuple
 
-from etcdtui.model.cluster import ClusterState, Node
+from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.model.observed.mounts import MissingMount, mount_step
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.text import name_list, sanitize
@@ -160,7 +160,9 @@ def _elects_complete_leader(facts: Facts, uses: Mapping[str, LastUse], certain: 
 
 def _check_recovery(facts: Facts, hosts: HostAccess, source: str) -> Answers:
     """The whole cluster continues from one directory, so no host may have a newer one."""
-    nodes = [node for node in facts.state.nodes if node.name == source or not node.unreachable]
+    nodes = [
+        node for node in facts.state.nodes if node.name == source or node.run_state is not RunState.UNKNOWN
+    ]
     if facts.is_diagnosis:
         yield from _check_nearby(facts, hosts, [node for node in nodes if node.name == source])
         return
@@ -171,7 +173,7 @@ def _check_recovery(facts: Facts, hosts: HostAccess, source: str) -> Answers:
         use = uses[node.name]
         newer = _newer_data(node, use)
         if newer and node.name != source and kept is not None:
-            newer = newer if _is_newer(newer, kept, same_log=has_same_log(newer, kept)) else None
+            newer = newer if _is_newer(newer, kept) else None
         if newer:
             yield _refuse_older(node, use, newer)
         elif node.name == source and (doubt := _doubt(node, use)) and doubt.remedy:
@@ -189,18 +191,23 @@ def _newer_data(node: Node, use: LastUse) -> StoredData | None:
     newer = []
     for other in use.other_data:
         is_same_member = (other.cluster_id, other.member_id) == (own.cluster_id, own.member_id)
-        same_log = is_same_member and has_same_log(other, own)
         has_its_url = not set(node.peer_urls).isdisjoint(dict(other.peers).get(other.member_id, ()))
         # Unrelated containers have the same URLs, each in its own network.
         is_successor = (is_same_member or has_its_url) and not node.container
-        if (same_log or is_successor) and _is_newer(other, own, same_log=same_log):
+        is_copy = is_same_member and _share_log(other, own)
+        if (is_copy or is_successor) and _is_newer(other, own):
             newer.append(other)
     return max(newer, key=lambda data: (data.progress, data.modified), default=None)
 
 
-def _is_newer(other: StoredData, own: StoredData, *, same_log: bool) -> bool:
+def _share_log(other: StoredData, own: StoredData) -> bool:
+    """A restore can repeat the IDs. The log from before it is longer, and may no longer show its start."""
+    return has_same_log(other, own) and (other.start.is_restored or not own.start.is_restored)
+
+
+def _is_newer(other: StoredData, own: StoredData) -> bool:
     """Return whether a directory is neither a backup nor a restore that never ran."""
-    if same_log:
+    if _share_log(other, own):
         # An old copy that was started by mistake has a higher term, but fewer entries.
         return other.progress > own.progress or other.committed > own.raft_index
     # No leader exists in term 1.

@@ -69,6 +69,12 @@ def outcome(plan):
         pytest.param(OWN, replace(RESTORED, raft_term=1), ASSURED, id="a restore that never ran"),
         pytest.param(OWN, replace(RESTORED, peers=()), ASSURED, id="another cluster"),
         pytest.param(OWN, replace(RESTORED, modified=50), ASSURED, id="the data before a restore"),
+        pytest.param(
+            replace(OWN, modified=900, start=LogStart(800, is_restored=True)),
+            replace(MOVED, start=LogStart(is_purged=True)),
+            ASSURED,
+            id="the data before a restore that kept the IDs",
+        ),
         pytest.param(OWN, MOVED, REFUSED, id="the data was copied"),
         pytest.param(OWN, RESTORED, REFUSED, id="a manual restore"),
         pytest.param(StoredData("/disk"), RESTORED, REFUSED, id="the data was moved"),
