@@ -50,7 +50,8 @@ def test_unmounted_disk_is_named_and_gets_no_new_member(stage: Stage, monkeypatc
         for verdict in session.changes.verdicts(session.prepare("recover-quorum"))
         if verdict.loses_data
     ]
-    assert ["not mounted" in reason for reason in reasons] == [True]
+    # The members share one fstab, so the survivor's host lacks that disk too.
+    assert ["not mounted" in reason for reason in reasons] == [True, True]
 
     # The log still ends with the error, which must not lead to a replacement once the data is back.
     fstab.unlink()
