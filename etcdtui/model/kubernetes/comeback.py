@@ -85,6 +85,8 @@ class Evidence:
     outdated: Sequence[str] = ()
     kept: Sequence[str] = ()
     """The pods below the partition, which are created again from their old template."""
+    gates: Sequence[str] = ()
+    """The scheduling gates that others have put into the template."""
     awaits_own_name: bool = False
     """Whether start scripts may wait until the pod's name resolves."""
     is_ready_without_quorum: bool = True
@@ -104,6 +106,7 @@ def judge_comeback(evidence: Evidence, name: str, now: float) -> Comeback:
     found = (
         *_data_problems(evidence, name, pod),
         *_failing_template(evidence, name, now),
+        *_gated(evidence),
         *_other_identity(evidence, pod),
         *_unpublished_name(evidence, pod),
         *evidence.answers.get(name, ()),
@@ -223,6 +226,16 @@ def _has_failed(pod: PodState, now: float) -> bool:
     is_late = pod.created_at > 0 and now - pod.created_at > SETTLING_TIME
     is_rejected = pod.run_state is RunState.FAILED or pod.waiting_reason == "Unschedulable"
     return is_rejected or pod.restarts > 0 or is_late
+
+
+def _gated(evidence: Evidence) -> Iterator[Obstacle]:
+    """A pod that runs with the current template shows that a controller lifts its gates."""
+    passed = [
+        name for name, state in evidence.states.items() if state.machine and name not in evidence.outdated
+    ]
+    if evidence.gates and not passed:
+        text = f"the template has the scheduling gate {', '.join(evidence.gates)}"
+        yield Obstacle(Lack.START, text, "remove that gate", is_certain=False, origin=Origin.PLACEMENT)
 
 
 def _other_identity(evidence: Evidence, pod: PodFacts) -> Iterator[Obstacle]:

@@ -27,7 +27,6 @@ class StatefulSetPlanner:
     parts: Orchestration
     starts_together = True
     stop_order = "all nodes are stopped together"
-    removed_data = "keep"
     has_ordinals = True
     has_volumes = True
     is_unready_in_alarm = True

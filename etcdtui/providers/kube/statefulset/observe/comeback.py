@@ -34,7 +34,7 @@ from etcdtui.providers.kube.statefulset.observe.resources import (
     options,
     resolve_container,
 )
-from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet, host_of
+from etcdtui.providers.kube.statefulset.observe.spec import HOLD, EtcdSet, host_of
 from etcdtui.providers.kube.statefulset.observe.state import (
     StatefulSetState,
     pod_state,
@@ -74,6 +74,7 @@ def polled_evidence(
         members=len(cluster.members) if cluster.members_known else etcd.size,
         outdated=workload.outdated,
         kept=etcd.wanted[: etcd.partition],
+        gates=[gate for gate in etcd.gates if gate != HOLD],
         awaits_own_name=etcd.scripted or etcd.joins_itself,
         is_ready_without_quorum=not _needs_quorum(etcd.template.get("readinessProbe") or {}),
         unread_settings=workload.unread_files,

@@ -247,6 +247,14 @@ def test_setting_can_be_corrected(review, setting, is_repair):
     assert bool(reasons(review(cluster, change("etcd-1", **{setting: None})))) != is_repair
 
 
+@pytest.mark.parametrize(("updated", "is_refused"), [((), True), ((2,), False)])
+def test_scheduling_gate_must_have_let_a_pod_through(review, updated, is_refused):
+    cluster = Cluster(strategy={"type": "OnDelete"})
+    cluster.template["schedulingGates"] = [{"name": "queue"}]
+    cluster.roll_out(*updated)
+    assert ("scheduling gate queue" in reasons(review(cluster, RESTART))) == is_refused
+
+
 def test_only_voter_needs_no_service(review):
     cluster = Cluster(sets={"etcd": 1})
     del cluster.objects[f"{CORE}/services/etcd"]
