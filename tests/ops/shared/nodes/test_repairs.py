@@ -6,7 +6,7 @@ from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.setting import Setting
 from etcdtui.model.state.comeback import Lack, Obstacle
 from etcdtui.model.state.host_comeback import BINARY
-from etcdtui.ops.arguments.members import AddMember
+from etcdtui.ops.arguments.members import AddMember, PrepareNode
 from etcdtui.ops.arguments.nodes import StopNode
 from etcdtui.ops.arguments.recovery import ArchiveData, CopyData
 from etcdtui.ops.arguments.settings import Reconfigure, Restart
@@ -63,3 +63,18 @@ def test_cluster_of_one_does_not_grow_while_each_start_forces_a_new_cluster():
     (refusal,) = refusals_of_growth("true")
     assert "remove the setting from /etc/etcd.yaml" in refusal.reason
     assert not refusals_of_growth("false")
+
+
+def test_host_does_not_join_again_with_the_setting():
+    forced = MemberSettings({"force-new-cluster": Setting("force-new-cluster", "true", "/etc/etcd.yaml")})
+    request = mock.Mock(state=seen(3, down=(3,)))
+    name = request.state.rows[2].node.name
+    request.provider.inspector = Inspector(
+        node_config=mock.Mock(), next_settings=lambda node: forced if node == name else MemberSettings({})
+    )
+    join = AddMember(node=name, learner=True), PrepareNode(node=name, peer_url="", client_url="")
+    facts = facts_of("replace-member", *join, request=request)
+    assert not list(check_growth(facts)), "a static pod loses the setting when it is prepared"
+
+    request.provider.lifecycle.plan_restart.return_value = None
+    assert [refusal.subjects for refusal in check_growth(facts)] == [(name,)]
