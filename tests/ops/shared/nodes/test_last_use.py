@@ -158,3 +158,16 @@ def test_recovery_refuses_a_doubted_source_and_newer_data_on_any_host():
     assert recover({"n1": DOUBTED})
     assert recover({"n3": newer})
     assert not recover({"n1": CLEAN._replace(own=replace(OWN, raft_index=95)), "n3": newer})
+
+
+@pytest.mark.parametrize(("orchestration", "expected"), [(None, ASSURED), (object(), UNCHECKED)])
+def test_without_hosts_only_a_local_cluster_is_assured(orchestration, expected):
+    provider = SimpleNamespace(
+        host_access=None,
+        orchestration=orchestration,
+        observer=SimpleNamespace(is_remote=False),
+        inspector=SimpleNamespace(inspect_data=lambda _node: OWN),
+    )
+    plan = Plan("p", "start-node", "", "lab", 1, start("n3"))
+    facts = Facts(plan, plan.steps, SimpleNamespace(state=seen(3, down=(1, 2, 3)), provider=provider))
+    assert outcome(review([Precondition("used-last", (), check_last_use)], facts)) == expected
