@@ -12,6 +12,7 @@ import signal
 import sys
 import sysconfig
 import tempfile
+import zlib
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -82,7 +83,9 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     """Deselect the matrix tests unless ``--matrix`` is given, and the tests outside ``--part``."""
     every = config.getoption("--matrix")
     part, parts = config.getoption("--part")
-    wanted = [item for item in items if every or not item.get_closest_marker("matrix")][part - 1 :: parts]
+    # With a hash, a new test moves no other test to another part.
+    in_part = (item for item in items if zlib.crc32(item.nodeid.encode()) % parts == part - 1)
+    wanted = [item for item in in_part if every or not item.get_closest_marker("matrix")]
     kept = set(wanted)
     if left := [item for item in items if item not in kept]:
         config.hook.pytest_deselected(items=left)

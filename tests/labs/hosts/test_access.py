@@ -150,6 +150,7 @@ def code(count: int) -> str:
     return f"{(int.from_bytes(digest[at : at + 4]) & 0x7FFFFFFF) % 10**6:06}"
 
 
+@pytest.mark.long
 def test_one_time_code_is_asked_at_every_login_and_password_once(lab: Lab) -> None:
     """PAM accepts each code only once."""
     host, prompts = lab["n1"], list[str]()
@@ -190,6 +191,7 @@ def agent(folder: Path, key: Path) -> Iterator[Path]:
         process.wait(5)
 
 
+@pytest.mark.long
 def test_two_jump_hosts_with_separate_users_and_one_seed_host(
     lab: Lab, cluster: LabCluster, tmp_path: Path
 ) -> None:
@@ -240,6 +242,7 @@ def test_cli_works_from_outside_and_on_the_jump_host(lab: Lab, cluster: LabClust
         assert "3 of 3 voters healthy" in done.stdout
 
 
+@pytest.mark.long
 def test_cluster_is_adopted_from_one_of_its_hosts(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
     """The profile includes the hosts from the member list, so it still works if the first host is down."""
     home = lab.home(tmp_path / "home")
@@ -286,6 +289,7 @@ def test_host_lock_is_visible_to_a_console_of_another_user(
             lock.release()
 
 
+@pytest.mark.long
 def test_hosts_with_slow_login_scripts_are_waited_for(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
     """This applies to hosts on the command line and to discovered hosts, which are connected last."""
     slow, scripts = [lab["n2"], lab["n3"]], "/home/op/.bashrc"

@@ -40,9 +40,8 @@ def cli(lab, tmp_path):
     return cli
 
 
-@pytest.mark.parametrize(
-    ("hook", "verdict"), [("input", "drop"), pytest.param("output", "reject", marks=pytest.mark.long)]
-)
+@pytest.mark.parametrize(("hook", "verdict"), [("input", "drop"), ("output", "reject")])
+@pytest.mark.long
 def test_blocked_peer_port(lab, cluster, cli, hook, verdict):
     addresses = {node.name: node.address for node in lab.nodes}
     assert_found_and_repaired(cli, ["lab"], "n3", lab["n3"].init(), addresses, hook, verdict)

@@ -56,6 +56,7 @@ def assert_watched(seen: Seen, cluster: DistributionCluster) -> None:
     assert start.ready_at and start.settings["data-dir"] == own.etcd_dir
 
 
+@pytest.mark.long
 def test_k3s_with_another_unit_and_data_directory(hosts: Lab, tmp_path: Path) -> None:
     with running(hosts, K3S) as cluster, opened(hosts, tmp_path) as seen:
         seen.settled()

@@ -22,6 +22,7 @@ def stage(hosts, tmp_path):
         yield stage
 
 
+@pytest.mark.long
 def test_take_over_leaves_only_what_cleanup_lists(stage):
     play(stage, BY_NAME["restore a snapshot"], "take-over", Kill(1, verb="data.shelve"), [])
 

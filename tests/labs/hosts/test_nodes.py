@@ -66,6 +66,7 @@ def collect(
         came.set()
 
 
+@pytest.mark.long
 def test_hint_saves_the_second_survey_of_a_unit_and_a_wrong_one_changes_nothing(hosts, monkeypatch):
     LabCluster(hosts, MIXED).up()
     surveys = []
@@ -161,6 +162,7 @@ LATE = {
 """Unit files that make etcd wait for another unit, like a slow network-online.target."""
 
 
+@pytest.mark.long
 def test_queued_unit_start_is_not_reported_as_a_failure(lab: Lab, mixed: LabCluster, tmp_path: Path) -> None:
     machine = lab["n1"]
     with opened(lab, tmp_path) as seen:
@@ -211,6 +213,7 @@ def next_second(machine: Machine) -> str:
     return now().strip()
 
 
+@pytest.mark.long
 def test_logs_of_every_kind_are_read_and_followed(lab: Lab, mixed: LabCluster, tmp_path: Path) -> None:
     with opened(lab, tmp_path) as seen:
         seen.settled()
@@ -397,6 +400,7 @@ def test_upgrade_from_34_to_37_and_downgrade_to_35_lose_no_writes(hosts: Lab, tm
             seen.act("upgrade", version=BUILT["3.6"])
 
 
+@pytest.mark.long
 def test_systemd_does_not_kill_a_started_etcd_that_is_not_ready_yet(hosts: Lab, tmp_path: Path) -> None:
     """Without quorum, etcd does not report readiness, just as while it loads a large database."""
     cluster, machine = LabCluster(hosts), hosts.nodes[0]

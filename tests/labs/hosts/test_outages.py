@@ -104,6 +104,7 @@ def test_power_loss_of_one_host_does_not_affect_the_others(
         seen.settled(timeout=60)
 
 
+@pytest.mark.long
 def test_frozen_host_is_reported_as_unknown(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
     with opened(lab, tmp_path) as seen:
         seen.settled()
@@ -125,6 +126,7 @@ def test_frozen_host_is_reported_as_unknown(lab: Lab, cluster: LabCluster, tmp_p
         seen.settled(timeout=40)
 
 
+@pytest.mark.long
 def test_member_partitioned_from_its_peers_is_reported(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
     """The member still responds to the console, which uses a different route."""
     peers = [f"{lab[name].address}/32" for name in ("n1", "n2")]
@@ -174,6 +176,7 @@ def told_by(state: ClusterState, name: str) -> tuple[int, int]:
     return (status.cluster_id, status.leader) if status else (0, 0)
 
 
+@pytest.mark.long
 def test_forbidden_forwarding_falls_back_to_the_hosts_etcdctl(
     lab: Lab, cluster: LabCluster, tmp_path: Path
 ) -> None:
@@ -232,6 +235,7 @@ def test_sudo_failures_are_reported_clearly(lab: Lab, cluster: LabCluster, tmp_p
         assert lab["n1"].run("systemctl", "is-active", "etcd").strip() == "active"
 
 
+@pytest.mark.long
 def test_wrong_account_prompts_once_and_reports_the_login_methods(
     lab: Lab, cluster: LabCluster, tmp_path: Path
 ) -> None:
@@ -308,6 +312,7 @@ rm -rf etcd && mv kept etcd && systemctl reset-failed etcd; systemctl start --no
 FILL = "cat /dev/zero > /var/lib/etcd/default/other; :"
 
 
+@pytest.mark.long
 def test_full_disk_is_reported_before_etcd_crashes(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
     lab["n2"].run("sh", "-c", SMALL)
     try:

@@ -67,6 +67,7 @@ def members(hosts: Lab) -> Iterator[tuple[Member, Member]]:
     LabCluster.clear(machine)
 
 
+@pytest.mark.long
 def test_log_has_the_members_own_runs_from_the_journal_and_the_file_in_order(members):
     member, other = members
     for how, count in ((_ORPHAN, 1001), (_CHILD, 1002), (_ORPHAN, 1003)):

@@ -12,6 +12,7 @@ from tests.labs.hosts.opened import opened
 pytestmark = pytest.mark.timeout(240)
 
 
+@pytest.mark.long
 def test_add_member_is_refused_without_etcd_or_disk_space(hosts: Lab, tmp_path: Path) -> None:
     cluster, spare = LabCluster(hosts, ("unit",) * 3), hosts.spare
     cluster.up()

@@ -14,6 +14,7 @@ DAYS = ("tunnel", "reboot", "colleague", "profile", "outage")
 
 
 @pytest.mark.timeout(600)
+@pytest.mark.long
 def test_only_the_outage_alerts_and_backups_rotate(hosts: Lab, tmp_path: Path) -> None:
     ca = Authority()
     with on_hosts(hosts, tmp_path, ca) as world:

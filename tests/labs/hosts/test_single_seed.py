@@ -59,6 +59,7 @@ def test_commands_and_adopted_profile_reach_discovered_hosts(lab, cluster, tmp_p
     assert result.returncode == 0, result.stderr
 
 
+@pytest.mark.long
 def test_member_is_polled_through_the_seed_if_its_host_refuses_the_login(lab, cluster, tmp_path):
     entry = f"Host {lab['n2'].address}\n  User ghost\n  ProxyJump jump\n"
     _, config = cli_with_alias(lab, tmp_path, more=entry)

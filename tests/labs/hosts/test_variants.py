@@ -66,6 +66,7 @@ def every_action(seen: Seen, folder: Path) -> None:
             seen.settled()
 
 
+@pytest.mark.long
 def test_busybox_host_is_restored_and_recovered_once_it_has_its_tools(hosts: Lab, tmp_path: Path) -> None:
     """The kernel has no SELinux, so labels are stored, but nothing assigns or enforces them."""
     LabCluster(hosts, ("systemd", "unit", "process")).up()

@@ -54,6 +54,7 @@ def nobody_died(console: Console) -> None:
     assert not any(row.state is State.DOWN for shot in seen for row in shot.rows)
 
 
+@pytest.mark.long
 def test_unresponsive_api_server_does_not_mark_members_down(three: Place, tmp_path: Path) -> None:
     with behind_a_gate(three, tmp_path) as (console, gate):
         with gate.silent():
@@ -69,6 +70,7 @@ def test_unresponsive_api_server_does_not_mark_members_down(three: Place, tmp_pa
         console.until(well)
 
 
+@pytest.mark.long
 def test_stalled_watch_does_not_hide_a_change_of_a_pod(three: Place, tmp_path: Path) -> None:
     file, changed = tmp_path / "kubeconfig", threading.Event()
     with gated(three.kube, file) as gate, provider_on(three, kubeconfig=file) as provider:
@@ -129,6 +131,7 @@ def logged_in(place: Place, file: Path) -> None:
     file.chmod(0o600)
 
 
+@pytest.mark.long
 def test_expired_token_keeps_etcd_visible_and_a_new_token_is_picked_up(three: Place, tmp_path: Path) -> None:
     file = tmp_path / "kubeconfig"
     logged_in(three, file)

@@ -141,6 +141,7 @@ def test_root_owned_volume_error_suggests_run_as_user(place: Place, tmp_path: Pa
     assert result.outcome is Outcome.DONE, result.message
 
 
+@pytest.mark.long
 def test_conflicts_and_missing_permissions_apply_nothing(place: Place, tmp_path: Path) -> None:
     """A conflict with another manager's Service names the field and its manager, and the
     suggested fix works.

@@ -14,6 +14,7 @@ from tests.support.kube import Place
 pytestmark = [pytest.mark.kube, pytest.mark.timeout(240)]
 
 
+@pytest.mark.long
 def test_plan_survives_429_responses(three: Place, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     send, thread, refused = Api._send_once, threading.local(), list[str]()
 

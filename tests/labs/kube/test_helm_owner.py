@@ -55,7 +55,7 @@ def patch_like_earlier_versions(helm, **fields):
     helm.place.run("patch", "sts", NAME, "--field-manager=etcdtui", "-p", json.dumps({"spec": spec}))
 
 
-@pytest.mark.parametrize("variant", variants(in_ci="staying"))
+@pytest.mark.parametrize("variant", variants())
 def test_settings_keep_the_service_ready_and_survive_an_upgrade(helm, variant):
     helm.install(variant, 3, "--set-json", 'extraEnvVars=[{"name":"OWN","value":"a, b"}]')
     compaction = ("auto-compaction-mode=periodic", "auto-compaction-retention=7h")

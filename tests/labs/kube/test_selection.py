@@ -109,6 +109,7 @@ def test_closed_sessions_on_static_pods_leave_nothing_behind(kube: Kube) -> None
     close_at_random_moments(lambda: StaticPods(where(Place(kube, SYSTEM), static_pods=True)))
 
 
+@pytest.mark.long
 def test_console_prompts_for_a_cluster_and_opens_the_choice(place: Place, tmp_path: Path) -> None:
     objects = [o for o in place.manifests("config-files") if o["kind"] == "StatefulSet"]
     for name in ("one", "two"):

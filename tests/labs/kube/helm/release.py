@@ -22,7 +22,7 @@ TIMEOUT = 900
 """Seconds for a command or a rollout."""
 
 
-def variants(*, in_ci):
+def variants(*, in_ci=None):
     """Return all variants as test parameters. The others are marked as long."""
     return [pytest.param(name, marks=() if name == in_ci else pytest.mark.long) for name in VARIANTS]
 
