@@ -22,7 +22,7 @@ from etcdtui.providers.kube.statefulset.pods.machines import Machines
 from etcdtui.providers.kube.statefulset.pods.needed_objects import find_missing
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.settings.trial_start import try_settings
-from etcdtui.tasks import parallel
+from etcdtui.tasks import Tasks
 
 Answers = Sequence[Obstacle | Unknown]
 _CONTROLLER_LABELS = ("statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index")
@@ -68,8 +68,11 @@ def read_evidence(
     return replace(polled_evidence(state, cluster, used_dirs), services=services, answers=answers)
 
 
-def _at_once(*reads: Callable[[], Any]) -> list[Any]:
-    return list(parallel("comeback", attempt, reads))
+def _at_once(first: Callable[[], Any], *others: Callable[[], Any]) -> list[Any]:
+    """Return the results of reads, or `Unknown`. This thread makes the first, instead of only waiting."""
+    with Tasks("") as tasks:
+        running = [tasks.submit("comeback", partial(attempt, read)) for read in others]
+        return [attempt(first), *(read.result() for read in running)]
 
 
 def _list(client: KubeProviderBase, kind: str) -> dict[str, Json]:
@@ -106,7 +109,7 @@ def _ask(
     machines = Machines(client)
     shared: list[Callable[[], Answers]] = [partial(find_missing, client, data)]
     if may_try:
-        shared.append(partial(_admission, client, data, names))
+        shared.insert(0, partial(_admission, client, data, names))
         shared.append(lambda: list(_trial(client, state, names)))
     own = [partial(machines.placement_problems, name, data, state) for name in names]
 
