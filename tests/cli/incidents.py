@@ -37,7 +37,7 @@ def problems(cli, *target):
 
 
 def resolve_incident(incident, cli, *target, message="", manual=None, remaining=()):
-    """Assert the first finding of an incident, apply its remedy, and assert that nothing is wrong any more.
+    """Assert the first finding of an incident, apply its remedy, and assert that no known problem is left.
 
     If the table's remedy is a command in backticks, the printed `fix:` line must be that command, and it is
     run unchanged. Otherwise no `fix:` line may be printed for the finding, and `manual` is called.
@@ -79,7 +79,7 @@ def resolve_incident(incident, cli, *target, message="", manual=None, remaining=
         findings[:] = problems(cli, *target)
         return all(f["severity"] == "warning" and f["check"] in remaining for f in findings)
 
-    _wait(is_healthy, "nothing is wrong any more", findings)
+    _wait(is_healthy, "no known problem is left", findings)
     return first
 
 

@@ -73,8 +73,7 @@ def summarize(
         exit_code = exit_codes.NO_QUORUM if judge(state).service.is_outage else exit_codes.FAILED
     passed = [f for f in findings if f.severity is Severity.OK and f.check in ("data", "writes", "clients")]
     checked = plural(sum(endpoint.health is not None for endpoint in report.endpoints), "endpoint")
-    verdict = "no known problem" if report.clues else "nothing is wrong"
-    summary = f"{verdict}{' in the checks that ran' if skipped else ''}: {checked} checked"
+    summary = f"no known problem{' in the checks that ran' if skipped else ''}: {checked} checked"
     listed = (*problems, *passed, *advice(findings), *skipped)
     return Diagnosis(
         listed,

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from etcdtui.model.clues.clue import Clue, ClueKind, StartChange
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.durations import parse_duration
 from etcdtui.model.observed.evidence import Evidence, NodeEvidence, Start
 from etcdtui.model.observed.facts import DAY, ClusterFacts
 from etcdtui.model.redaction import without_secrets
@@ -12,6 +13,7 @@ from etcdtui.model.settings.values import TYPES, is_per_member, is_same
 from etcdtui.model.text import name_list
 
 RECENT_PERIOD = 3600.0
+SHORT_RETENTION = 300.0
 _Difference = tuple[str, str, str]
 """A name, its old value and its new value."""
 
@@ -98,6 +100,21 @@ def _of_settings(old: Start, new: Start) -> Iterator[_Difference]:
         is_ignored = name.startswith(("initial-cluster", "discovery")) and (old.had_data or new.had_data)
         if not is_ignored and not is_same(name, before or None, after or None):
             yield name, before, after
+
+
+def retention_clues(facts: ClusterFacts) -> Iterator[Clue]:
+    """Show a retention that is shorter than Kubernetes's. etcd neither logs nor counts what it cancels."""
+    members: dict[str, list[str]] = {}
+    for member, settings in facts.settings.items():
+        value = settings.get("auto-compaction-retention")
+        # A number without a unit is hours or revisions.
+        is_period = not value.isdecimal() and settings.get("auto-compaction-mode") != "revision"
+        if is_period and 0 < (parse_duration(value) or 0) < SHORT_RETENTION:
+            members.setdefault(value, []).append(member)
+
+    for value, names in members.items():
+        effect = "a watch that resumes from an older revision is canceled as compacted"
+        yield Clue(ClueKind.SETTING, tuple(names), f"auto-compaction-retention is only {value}: {effect}")
 
 
 def setting_clues(facts: ClusterFacts, evidence: Evidence) -> Iterator[Clue]:

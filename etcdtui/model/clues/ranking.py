@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from etcdtui.model.clues.answers import http_clues, probe_clues, request_clues
-from etcdtui.model.clues.changes import setting_clues, start_clues
+from etcdtui.model.clues.changes import retention_clues, setting_clues, start_clues
 from etcdtui.model.clues.clue import Clue, ClueKind
 from etcdtui.model.clues.logs import dead_members, event_clues, log_clues
 from etcdtui.model.clues.recent import election_clues, launches, restart_clues
@@ -37,6 +37,7 @@ def clues_of(
         *_probe_clues(state, evidence, codes),
         *event_clues(state, evidence),
         *request_clues(state, codes),
+        *retention_clues(facts),
         *setting_clues(facts, evidence),
     )
     seen = Counter[ClueKind]()

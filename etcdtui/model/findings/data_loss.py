@@ -92,14 +92,12 @@ def unread_volume(state: ClusterState, row: EndpointRow) -> Iterator[Finding]:
 def restored_data(leader: EndpointStatus, revision: int, raft_index: int, ago: float) -> Iterator[Finding]:
     """Report a leader whose revision is lower than the cluster's was `ago` seconds before.
 
-    A restore also lowers the raft index. That tells it from a new leader that has not applied everything.
+    A restore or a loss also lowers the raft index, unlike a new leader that has not applied everything.
     """
     if leader.revision < revision and leader.raft_index < raft_index and ago < DAY:
         before = f"{duration(ago)} ago" if ago >= 0 else "before"
         text = f"the revision fell from {revision} ({before}) to {leader.revision}"
-        yield warning(
-            Code.REVISION_WENT_BACK, f"{text}: an older snapshot was restored", manual=RESTART_WATCHERS
-        )
+        yield warning(Code.REVISION_WENT_BACK, text, manual=RESTART_WATCHERS)
 
 
 @observing

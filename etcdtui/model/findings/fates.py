@@ -44,10 +44,11 @@ _BY_FATE: dict[Fate, tuple[str, ...]] = {
     # These are failures of their own, or must be repaired before any start.
     Fate.ANY: (
         "unfinished operation", "mounts", "data loss", "newer data", "lost data", "data", "membership",
-        "alarms", "removed member", "restored data", "cluster ID", "client access", "settings", "files",
+        "alarms", "removed member", "restored data", "cluster ID", "client access", "files",
         "startup", "replicas", "pods", "members", "quorum", "leader agreement", "errors", "API server",
         "nodes", "leftovers", "drift", "rights", "version skew", "learners", Code.CHECK_FAILED,
     ),
+    Fate.ANY & ~Fate.NEVER_RAN: ("settings",),
     _AFTER_SETTINGS: (
         "damaged data", "peer URLs", "disk space", "memory", "limits", "open files", "restarts",
         Code.ADDRESS_UNAVAILABLE, Code.DISK_FAILING, Code.KUBEADM_CERTIFICATES_EXPIRY,

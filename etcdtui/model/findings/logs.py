@@ -46,7 +46,7 @@ _SYMPTOMS = (
              "logged that a certificate has expired or is not yet valid", Severity.CRITICAL),
     _Symptom(Code.MEMBER_RESTARTED, r'"level":"(?:panic|fatal)"|^[\d: .-]+ C \| ', 2, "crashed"),
     _Symptom(Code.SLOW_DISK, r'"slow fdatasync"|sync duration of \S+, expected less than', 3,
-             "has a slow disk: a WAL fsync took over 1 s"),
+             "logged a WAL fsync of over 1 s"),
     _Symptom(Code.PEER_CONNECTION_FLAPS, rf"peer (\w+ )?became inactive(?!.*(?:{_NOT_THE_NETWORK}))", 10,
              "lost the connection to a peer"),
     _Symptom(Code.SLOW_APPLIES, r"apply request took too long|took too long \(", 200,
@@ -89,16 +89,19 @@ def log_findings(state: ClusterState, row: EndpointRow, log: Log) -> Iterator[Fi
     yield from _refused_handshakes(state, row, log)
     yield from _refused_tokens(state, row, log)
     matches: dict[_Symptom, list[str]] = {}
+    last: dict[_Symptom, float] = {}
     for logged_at, line in log.recent:
         symptom = next((symptom for symptom in _SYMPTOMS if re.search(symptom.pattern, line)), None)
         if symptom and not _is_obsolete(symptom, line, logged_at, state):
             matches.setdefault(symptom, []).append(line)
+            last[symptom] = logged_at
     for symptom, matched in matches.items():
         # The crashes of a member that is down are part of the finding about that.
         is_reported = symptom.code is Code.MEMBER_RESTARTED and not row.reading.answered
         if len(matched) >= symptom.threshold and not is_reported:
-            count = f"{plural(len(matched), 'time')} in the last hour{_detail(symptom, matched)}"
-            text = f"{names([row])} {symptom.text} {count}"
+            age = duration(max(0.0, state.wall_time - last[symptom]))
+            count = f"{plural(len(matched), 'time')} in the last hour (last {age} ago)"
+            text = f"{names([row])} {symptom.text} {count}{_detail(symptom, matched)}"
             if symptom.code is Code.SLOW_APPLIES:
                 text = "; ".join((text, *log.slow_clients, "see diagnose --clients"))
             yield observed(problem(symptom.severity, symptom.code, text, about=[row]))

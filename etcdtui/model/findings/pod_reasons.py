@@ -87,10 +87,11 @@ _OTHER_CPU = Fix("give {container} an `image` for the node's CPU, or set a `node
 _SECCOMP = Fix("give {container} a `securityContext.seccompProfile` that allows the system call", "")
 _OTHER_NODE = Fix("remove the setting that the message names, or choose other nodes with `nodeSelector`", "")
 _READ_KUBELET = Fix(
-    "read the logs of the kubelet and the container runtime on its node ({command})", command=_SHOW_NODE
+    "repair the kubelet or the container runtime on its node, whose logs show the error ({command})",
+    command=_SHOW_NODE,
 )
 _FIND_SENDER = Fix(
-    "look for a failed probe or hook in {command}, and for an OOM kill or a restart in the logs of its node",
+    "correct the probe or hook that fails in {command}; if none does, raise its memory or repair its node",
     command="describe pod {pod}",
 )
 _HOOK = Reason(
@@ -243,7 +244,7 @@ REASONS: dict[Source, Sequence[Reason]] = {
                    "priorityClassName"), Ending.KILLED),
         Reason(("TaintManagerEviction",), "its eviction was cancelled", None, None, having="Cancelling"),
         Reason(("TaintManagerEviction",), "its node got a NoExecute taint, as when it is not ready", _EVICTED,
-               Fix("check the taints and conditions of the nodes ({command})", command="describe nodes"),
+               Fix("remove that taint, or repair its node ({command})", command="describe nodes"),
                Ending.KILLED),
         Reason(("Terminated",), "its node was shut down", _EVICTED, None, Ending.KILLED),
         Reason(("DeadlineExceeded",), "it ran longer than its `activeDeadlineSeconds`", _EVICTED,

@@ -2,9 +2,10 @@
 
 import re
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState, Damage, EndpointRow, RunState
-from etcdtui.model.findings.base import critical, names, warning
+from etcdtui.model.findings.base import critical, names, observed, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_manually
 from etcdtui.model.findings.leftovers import LIST_ARCHIVES
@@ -62,7 +63,19 @@ def damaged_data(state: ClusterState) -> Iterator[Finding]:
 
 
 def explain_damage(state: ClusterState, row: EndpointRow, damage: Damage) -> Iterator[Finding]:
-    return explain(state, row, DAMAGED_DATABASE if damage.is_database else UNREADABLE_DATA, damage.message)
+    failure = DAMAGED_DATABASE if damage.is_database else UNREADABLE_DATA
+    for finding in explain(state, row, failure, damage.message):
+        yield observed(_as_fact(row, finding, failure))
+
+
+def confirmed(row: EndpointRow, finding: Finding) -> Finding:
+    """Return a finding that has a proof. If it is from `explain`, it now states what the error suggested."""
+    failure = recognize(finding.terms[0]) if finding.terms and not finding.is_observed else None
+    return _as_fact(row, finding, failure) if failure and failure.code is finding.code else finding
+
+
+def _as_fact(row: EndpointRow, finding: Finding, failure: Failure) -> Finding:
+    return replace(finding, message=f"{names([row])}: {failure.meaning} ({finding.terms[0]})")
 
 
 def _is_failed_pod_in_outage(state: ClusterState, row: EndpointRow) -> bool:
@@ -72,7 +85,7 @@ def _is_failed_pod_in_outage(state: ClusterState, row: EndpointRow) -> bool:
 
 
 def explain(state: ClusterState, row: EndpointRow, failure: Failure, message: str) -> Iterator[Finding]:
-    """Yield the finding for a failure, unless it is outdated. `message` has the error to quote."""
+    """Yield the hypothesis for a logged failure, unless it is outdated. `message` has the error to quote."""
     if failure.is_in_facts and _facts_are_complete(state, row):
         return
     if failure.check == "lost data" and not failure.has_files and storage_of(state, row).data is PRESENT:
@@ -93,7 +106,7 @@ def explain(state: ClusterState, row: EndpointRow, failure: Failure, message: st
         manual = repair = failure.in_pod
     yield critical(
         failure.code,
-        f"{names([row])}: {meaning} ({error})",
+        f"{names([row])}: its last error suggests that {meaning} ({error})",
         *_remedies(state, row, failure),
         row=row,
         manual=(manual, LIST_ARCHIVES) if failure.code is Code.DISK_FULL else manual,

@@ -189,7 +189,7 @@ FAILURES = (
     Failure(r"no space left on device|disk quota exceeded", Code.DISK_FULL, "its disk is full",
             "free space on the disk of its data directory", in_pod="enlarge its volume"),
     Failure(r"read-only file system|input/output error", Code.DISK_FAILING,
-            "its disk is read-only or failing", "check the kernel log and repair the file system",
+            "its disk is read-only or failing", "repair the file system; `dmesg -T` shows its errors",
             in_pod="make its `volumeMounts` entry writable, or repair the volume"),
     Failure(r"private key (type )?does not match", Code.CERTIFICATE_INVALID,
             "a key does not match its certificate", "install the matching key", is_in_facts=True),

@@ -83,21 +83,39 @@ def alarms(state: ClusterState) -> Iterator[Finding]:
             candidates = Remedy("disarm-alarm", options=(("alarm", kind),)), Remedy("free-space")
             yield report(*candidates, cause=cause, manual="etcdctl alarm disarm")
         elif kind == "NOSPACE":
-            yield report(
-                # Defragmenting the only member blocks the cluster, which rejects writes anyway.
-                Remedy("free-space", override=len(state.members) == 1),
-                cause="The database reached its quota.",
-                note="etcd rejects writes until the alarm is disarmed.",
-                manual=run(
-                    f"{_FREE_SPACE} with",
-                    Command.action("settings set", settings="quota-backend-bytes=SIZE"),
-                    otherwise=f"{_FREE_SPACE} (quota-backend-bytes)",
-                ),
-            )
+            yield _no_space(state, report)
         elif kind == "CORRUPT":
             yield _corrupt(state, report, member_ids)
         else:
             yield report(Remedy("disarm-alarm"), manual="etcdctl alarm disarm")
+
+
+def _no_space(state: ClusterState, report: Callable[..., Finding]) -> Finding:
+    """Report the alarm with the size of the fullest database. The alarm outlasts the lack of space."""
+    # Defragmenting the only member blocks the cluster, which rejects writes anyway.
+    free_space = Remedy("free-space", override=len(state.members) == 1)
+    sizes = [(space.size / space.quota, row.name, space.size, space.quota)
+             for row, space in spaces(state) if space.quota]  # fmt: skip
+
+    cause = ""
+    if sizes:
+        share, name, size, quota = max(sizes)
+        cause = f"The database of {sanitize(name, 60)} has {si_bytes(size)} of {si_bytes(quota)}."
+        if share * 100 <= QUOTA_WARNING and len(sizes) == len(state.members):
+            disarm = Remedy("disarm-alarm", options=(("alarm", "NOSPACE"),))
+            cause += " No member is near its quota, but etcd keeps the alarm."
+            return report(disarm, free_space, cause=cause, manual="etcdctl alarm disarm")
+
+    return report(
+        free_space,
+        cause=cause,
+        note="etcd rejects writes until the alarm is disarmed.",
+        manual=run(
+            f"{_FREE_SPACE} with",
+            Command.action("settings set", settings="quota-backend-bytes=SIZE"),
+            otherwise=f"{_FREE_SPACE} (quota-backend-bytes)",
+        ),
+    )
 
 
 def _raise_quota(state: ClusterState, report: Callable[..., Finding], name: str, quota: int) -> Finding:

@@ -208,6 +208,8 @@ class NodeEvidence:
     """etcd's error in a trial start with the current settings. Empty if it started, None without a trial."""
     data: DataSummary | None = None
     """It is read only if etcd's error is about its data or its membership."""
+    damage: str = ""
+    """The flaw that kept etcdtui from reading `data`."""
     unread: dict[str, Unknown] = field(default_factory=dict)
     """The probes of a host that have failed or not finished, by the name of their check."""
     firewall: Sequence[str] = ()

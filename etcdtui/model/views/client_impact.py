@@ -30,7 +30,7 @@ _WITHOUT_SERVICE = {
 
 _DESPITE_QUORUM = {
     "Requests fail: etcd has detected corrupt data.": (Code.ALARM_CORRUPT,),
-    "Writes fail: the database is full. Reads and deletes work.": (Code.ALARM_NOSPACE,),
+    "Writes fail: the alarm NOSPACE is active. Reads and deletes work.": (Code.ALARM_NOSPACE,),
     "Clients may read different data from different members.": (
         Code.SPLIT_BRAIN,
         Code.HASH_MISMATCH,

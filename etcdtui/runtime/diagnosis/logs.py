@@ -19,7 +19,7 @@ _EXEC_ERROR = re.compile(
 )
 _REJECTED = re.compile(
     r"to verify flags|error verifying flags"
-    r"|been registered with discovery service|duplicated name has already|discovery token was already used"
+    r"|registered with discovery service|duplicated name has already|discovery token was already used"
 )
 """etcd logs these as warnings, and exits."""
 

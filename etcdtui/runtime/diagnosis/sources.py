@@ -197,11 +197,16 @@ def find_slow_clients(session: OpenCluster) -> Iterable[Finding]:
             lines += (line for _, line in last_hour(source.log_tail(node, LINES), state.wall_time))
             members += 1
         except (EtcdtuiError, OSError) as error:
-            yield not_checked("clients", f"{node}: {error}")
+            yield not_checked("clients", _about(node, str(error)))
     if members:
         groups = slow_clients.top_groups(lines, _MAX_CLIENTS)
         names = slow_clients.resolve(session, state, {group.address for group in groups})
         yield slow_requests([group.describe(names) for group in groups])
+
+
+def _about(name: str, error: str) -> str:
+    """Put a member's name before an error. The errors of a host already begin with it."""
+    return f"{name}: {error.removeprefix(f'{name}: ')}"
 
 
 def gather(session: OpenCluster, state: ClusterState) -> tuple[Finding, ...]:
@@ -227,7 +232,7 @@ def gather(session: OpenCluster, state: ClusterState) -> tuple[Finding, ...]:
     findings = []
     for index, (source, row) in enumerate(jobs):
         error = errors.get(index, f"no result within {state.scaled(source.timeout):g} s")
-        skipped = not_checked(source.check, f"{row.name}: {error}" if row else error, row.key if row else "")
+        skipped = not_checked(source.check, _about(row.name, error) if row else error, row.key if row else "")
         findings += results.get(index, [skipped])
     return tuple(dict.fromkeys(findings))
 
@@ -372,8 +377,8 @@ def _alert_deliveries(session: OpenCluster, state: ClusterState) -> Iterable[Fin
 SOURCES = (
     FactSource("alerts", _alert_deliveries, per_row=False),
     FactSource("records", _records, per_row=False),
-    FactSource("logs", _log),
-    FactSource("lost data", _data),
+    FactSource("logs", _log, timeout=FACTS_TIMEOUT),
+    FactSource("lost data", _data, timeout=3 * FACTS_TIMEOUT),
     FactSource("newer data", find_newer_data, per_row=False, timeout=FACTS_TIMEOUT),
     FactSource("stuck member", _hanging),
     FactSource("stuck member", _stale_term),

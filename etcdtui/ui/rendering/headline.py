@@ -87,7 +87,7 @@ def _worst(state: ClusterState) -> Headline | None:
         return None
     if any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()):
         remedy = next((f.remedy for f in _problems(state) if f.code is Code.ALARM_NOSPACE), "")
-        return Headline("writes rejected: database full", Severity.CRITICAL, remedy)
+        return Headline("writes rejected: alarm NOSPACE", Severity.CRITICAL, remedy)
     candidates = [f for f in _news(state) if not down or f.check not in CHECKS_IMPLIED_BY_DOWN_MEMBERS]
     if down and not any(f.severity is Severity.CRITICAL for f in candidates):
         return _headline_with_remedy(state, down, _describe(down), Severity.WARNING)

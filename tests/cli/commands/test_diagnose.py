@@ -37,7 +37,7 @@ def test_healthy_cluster_under_load_has_no_findings(cli: Cli, tmp_path: Path) ->
         with Writer(cluster.urls, pause=0):
             done = cli.process("diagnose", *urls(cluster))
     verdict, checked, requests, unseen = done.stdout.splitlines()
-    assert (done.returncode, verdict) == (0, "nothing is wrong: 3 endpoints checked")
+    assert (done.returncode, verdict) == (0, "no known problem: 3 endpoints checked")
     assert "quorum" in checked and requests.startswith("  requests: watched for ") and "logs" in unseen
 
 

@@ -289,10 +289,7 @@ def test_full_disk(demo):
             return tracer.poll() is not None
 
         wait_until(has_exited, "the follower exits", 30)
-    resolve_incident(
-        "A disk has no space left.", demo, "demo",
-        message=follower["name"], manual=lambda _: succeed(demo, "start", follower["name"], "demo"),
-    )  # fmt: skip
+    resolve_incident("A disk had no space left, and has again.", demo, "demo", message=follower["name"])
 
 
 @pytest.mark.slow

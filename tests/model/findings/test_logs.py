@@ -36,8 +36,8 @@ def old(message: str) -> str:
 @pytest.mark.parametrize(
     ("lines", "check", "told"),
     [
-        ([line("slow fdatasync", took="1.2s")] * 3, "disk latency", "took over 1 s 3 times"),
-        ([old("W | wal: sync duration of 1.2s, expected less than 1s")] * 3, "disk latency", "slow disk"),
+        ([line("slow fdatasync", took="1.2s")] * 3, "disk latency", "over 1 s 3 times"),
+        ([old("W | wal: sync duration of 1.2s, expected less than 1s")] * 3, "disk latency", "last 59s ago"),
         ([line("apply request took too long", response="range_response_count:9 size:26214400")] * 200,
          "slow requests", "the largest response had 25 MB"),
         ([line("panic", level="panic", error="nil pointer")] * 2, "restarts", "nil pointer"),

@@ -7,6 +7,7 @@ import pytest
 from etcdtui.model.cluster import Alarm, ClusterState, RunState
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.causes.incident import Incident
+from etcdtui.model.findings.causes.links import peer_links
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import manual_of
 from etcdtui.model.kubernetes.pods import Service
@@ -14,7 +15,7 @@ from etcdtui.model.kubernetes.statefulset import HALTED_SUFFIX
 from etcdtui.model.observed.evidence import NodeEvidence, Probe, Start
 from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.model.observed.network import Layer
-from etcdtui.model.settings.effective import resolve
+from etcdtui.model.settings.effective import resolve, startup_problems
 from etcdtui.model.settings.setting import Setting
 from etcdtui.model.state.topology import join_rows
 from etcdtui.model.unknown import Unknown
@@ -49,7 +50,11 @@ def event(reason, message, uid="etcd-2"):
     return {"involvedObject": {"uid": uid}, "reason": reason, "message": message, "lastTimestamp": JUST_NOW}
 
 
-def diagnosed(statuses, events=(), *, edit=None, node=None, workload=None, alarms=(), serving=(), size=3):
+def diagnosed(*args, **options):
+    return problems(incident_of(*args, **options))
+
+
+def incident_of(statuses, events=(), *, edit=None, node=None, workload=None, alarms=(), serving=(), size=3):
     """`statuses` has the status of each failing pod, or None if it does not exist."""
     data = manifest("config-files", metadata={"uid": "set"})
     spec = data["spec"]["template"]["spec"]
@@ -79,7 +84,7 @@ def diagnosed(statuses, events=(), *, edit=None, node=None, workload=None, alarm
     given = {"data-dir": "/var/lib/etcd/data", "listen-client-urls": "http://0.0.0.0:2379"}
     settings = resolve(Setting(*item, "StatefulSet etcd") for item in given.items())
     others = [own for own in (*findings(state), *drift(objects, state)) if own.check != "known issues"]
-    return problems(Incident(state, ClusterFacts(settings=dict.fromkeys(NAMES, settings)), evidence, others))
+    return Incident(state, ClusterFacts(settings=dict.fromkeys(NAMES, settings)), evidence, others)
 
 
 def only_cause(results):
@@ -425,3 +430,27 @@ def test_pod_that_etcdtui_has_halted_has_no_fault_of_its_own():
         data["spec"]["template"]["spec"]["containers"][0]["image"] += HALTED_SUFFIX
 
     assert not of_pods(diagnosed({"etcd-2": {"container": exited(143)}}, edit=halt))
+
+
+@pytest.mark.parametrize(("ended_at", "is_blocked"), [(JUST_NOW, False), (EARLIER, True)])
+def test_port_of_a_container_that_has_just_ended_is_not_blocked(ended_at, is_blocked):
+    ended = {"terminated": {"exitCode": 137, "reason": "Error", "finishedAt": ended_at}}
+    refused = {member(2).peer_urls[0]: Probe(Layer.DNS, Layer.TCP, "connection refused")}
+    case = incident_of({"etcd-2": {"container": {**RUNS, "lastState": ended}}})
+    for evidence in case.evidence.values():
+        evidence.probes = refused
+
+    links = [link for link in peer_links(case) if link.target == "etcd-2" != link.source]
+    assert {link.failed for link in links} == {Layer.TCP if is_blocked else Layer.PROCESS}
+
+
+@pytest.mark.parametrize(("error", "is_rejected"), [("", False), ('invalid value "6GB" for flag -x', True)])
+def test_setting_is_not_blamed_if_etcd_has_never_run(error, is_rejected):
+    node = {"log": [error or "entrypoint.sh: illegal option --"], "exit_error": error}
+    case = incident_of({"etcd-2": waiting("CrashLoopBackOff", code=2)}, node=node)
+    wrong = resolve([Setting("quota-backend-bytes", "6GB", "StatefulSet etcd")])
+    wrong = replace(wrong, problems=tuple(startup_problems(wrong)))
+    case = replace(case, facts=ClusterFacts(settings={**case.facts.settings, "etcd-2": wrong}))
+
+    first = problems(case)[0]
+    assert first.check == ("settings" if is_rejected else "pods")

@@ -164,7 +164,7 @@ def test_start_is_advised_only_if_it_can_end_differently(evidence, remedy, certa
         ("tocommit(36) is out of range", (3, 11, 4, True), "member-data-lost", "replace-member"),
         ("tocommit(36) is out of range", (3, 11, 4, True, True), "wal-damaged", "replace-member"),
         ("tocommit(36) is out of range", (3, 40, 4, True), "start-failed", "start-node"),
-        ("walpb: crc mismatch", None, "wal-damaged", "replace-member"),
+        ("walpb: crc mismatch", None, "wal-damaged", ""),
         ("permanently removed from the cluster", (9, 9, 4, True), "member-removed", "replace-member"),
         ("permanently removed from the cluster", (3, 9, 4, True), "start-failed", "start-node"),
         ("permanently removed from the cluster", None, "member-removed", ""),

@@ -44,7 +44,7 @@ PROBLEMS: dict[str, tuple[ClusterState, str, str]] = {
         snapshot(_down("n1", "n2", "n3"), known=False, alarms=None), "No quorum  n1, n2, n3 are down", "A"
     ),
     "no quorum": (SCENES["quorum_lost"](), "No quorum  writes are rejected: n1, n2 are down", "A"),
-    "the database is full": (SCENES["nospace"](), "writes rejected: database full", "N"),
+    "the database is full": (SCENES["nospace"](), "writes rejected: alarm NOSPACE", "N"),
     "data differ": (replace(healthy(), alarms=(Alarm(IDS[1], "CORRUPT"),)), "Alarm CORRUPT on n2", "R"),
     "a warning that is long": (SCENES["learner"](), "▲ n4 is a learner that was not promoted", "c"),
     "a flag is missing": (_hinted("set the name that the certificate carries: --server-name"),

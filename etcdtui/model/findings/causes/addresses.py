@@ -46,7 +46,6 @@ def old_member_list(incident: Incident, row: EndpointRow) -> Cause | Finding | N
         (step,),
         remedies=(remedy,),
         explains=(*incident.with_code(Code.ADDRESS_CHANGED), *mismatches),
-        proof="the listed addresses lead to no member, and the hosts have the configured ones",
     )
 
 

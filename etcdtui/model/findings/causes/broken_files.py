@@ -157,7 +157,9 @@ def lost_wal(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report members that have all started without data, although their configuration is unchanged."""
     node = incident.node(row)
     members = list(filter(incident.is_member, incident.rows))
-    if not all(map(incident.started_empty, members)) or incident.has_changed(row, *node.sources) is not False:
+    if not all(map(incident.started_empty, (row, *members))):
+        return None
+    if incident.has_changed(row, *node.sources) is not False:
         return None
     for finding in incident.with_code(Code.RUNNING_WITHOUT_MOUNT):
         if finding.row == row.key:
@@ -166,6 +168,7 @@ def lost_wal(incident: Incident, row: EndpointRow) -> Cause | None:
                 Code.DISK_NOT_MOUNTED, "", (row,), text, finding.note, finding.manual, explains=(finding,)
             )
     data = incident.settings(row).get("data-dir")
+    empty = next(start for start in reversed(node.starts) if not start.had_data)
     return _kept_database(incident, row) or Cause(
         Code.STARTED_WITHOUT_WAL,
         "",
@@ -174,6 +177,7 @@ def lost_wal(incident: Incident, row: EndpointRow) -> Cause | None:
         "It has served before, so its data was deleted or is not mounted. This is reported for one hour.",
         ("stop all members and copy their data; then mount the old disks, or restore a snapshot",),
         is_warning=incident.serves(row),
+        proof=f"its log has a start without data{incident.ago(row, empty.began_at)}, after one that served",
     )
 
 

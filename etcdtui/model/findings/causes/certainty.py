@@ -4,12 +4,14 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from etcdtui.model.cluster import EndpointRow
-from etcdtui.model.findings.base import on_node
+from etcdtui.model.findings import startup
+from etcdtui.model.findings.base import observed, on_node
 from etcdtui.model.findings.causes import proofs
 from etcdtui.model.findings.causes.incident import Incident
+from etcdtui.model.findings.causes.last_run import still_fails
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.mounts import read_error
-from etcdtui.model.findings.rules import EXITED, LIST_MEMBERS, READ_LOG, Trait, has_trait, rule_for
+from etcdtui.model.findings.rules import LIST_MEMBERS, READ_LOG, Trait, has_trait, rule_for
 from etcdtui.model.findings.safe_advice import RISKY_FIXES
 from etcdtui.model.health import Finding
 from etcdtui.model.state.availability import is_unreachable
@@ -44,41 +46,66 @@ def with_certainty(incident: Incident, findings: Sequence[Finding]) -> tuple[Fin
 def _judge(incident: Incident, finding: Finding) -> Finding:
     rows = [row for row in incident.rows if finding.row == row.key or row.name in finding.members]
     # No check can be run on a machine that is out of reach.
-    rows = [row for row in rows if not is_unreachable(row)]
-    if finding.verify or not rows:
-        return finding
-    row = rows[0]
-    replaces_data = any(remedy.action in RISKY_FIXES for remedy in finding.remedies)
+    row = next((row for row in rows if not is_unreachable(row)), None)
+    if row is None:
+        return observed(finding) if _is_read(incident, finding) else finding
+
+    if not finding.verify:
+        finding = _checked(incident, finding, row)
+    if finding.proof and not finding.verify:
+        return startup.confirmed(row, finding)
+
+    age = incident.ago(row, incident.exited_at(row))
+    if finding.verify and age and incident.exit_error(row):
+        return replace(finding, message=f"{finding.message}; {row.name} exited{age}")
+    return finding
+
+
+def _checked(incident: Incident, finding: Finding, row: EndpointRow) -> Finding:
+    """Return a finding with the value that confirms it, or else with the command that would."""
+    likely = replace(finding, proof="", verify=incident.read_log(row))
+    replaces_data = _replaces_data(finding)
     is_unread = not row.reading.answered and (incident.node(row).unread or read_error(incident.state, row))
     if is_unread and (has_trait(finding, Trait.DATA_GONE) or (replaces_data and finding.row == row.key)):
         # A failed disk, a limit or a moved directory causes the same errors as lost or damaged data.
-        return replace(finding, proof="", verify=incident.read_log(row))
+        return likely
     if _may_have_other_data(incident, row) and any(r.action == "replace-member" for r in finding.remedies):
-        return replace(finding, proof="", verify=incident.read_log(row))
+        return likely
+
     if finding.proof:
         return finding
+    if _is_read(incident, finding):
+        return observed(finding)
     rule = rule_for(finding)
-    prove = proofs.PROOFS.get(rule.name)
-    proof = prove(incident, finding, row) if prove else ""
-    if proof:
+    prove = proofs.PROOFS.get(finding.code) or proofs.PROOFS.get(rule.name)
+    if prove and (proof := prove(incident, finding, row)):
         return replace(finding, proof=sanitize(proof, 400))
+
     command = rule.verify.get(finding.code)
     if command == READ_LOG or finding.code in _UNEXPLAINED:
-        return replace(finding, verify=incident.read_log(row))
+        return likely
     if command and command != LIST_MEMBERS:
         return replace(finding, verify=on_node(row.name, f"run `{command}`"))
     if command and not row.reading.answered:
         return replace(finding, verify=f"run `{command}` against each member that runs")
-    is_inferred = all(finding.identity is not original.identity for original in incident.findings)
-    if finding.code is Code.MEMBER_DATA_LOST and not finding.is_observed and incident.node(row).data is None:
-        return replace(finding, verify=incident.read_log(row))
-    if finding.is_observed or is_inferred:
-        proof = rule.proof
-    elif incident.node(row).exit_error and (rule.proof is EXITED or not replaces_data):
-        proof = EXITED
-    if proof or finding.is_observed:
-        return replace(finding, proof=proof)
-    return replace(finding, verify=incident.read_log(row))
+    if finding.is_observed:
+        return finding
+
+    is_about_data = replaces_data or has_trait(finding, Trait.DATA_GONE)
+    proof = "" if is_about_data and finding.check != "startup" else still_fails(incident, row)
+    return replace(finding, proof=sanitize(proof, 400)) if proof else likely
+
+
+def _replaces_data(finding: Finding) -> bool:
+    return any(remedy.action in RISKY_FIXES for remedy in finding.remedies)
+
+
+def _is_read(incident: Incident, finding: Finding) -> bool:
+    """Return whether a `Cause` consists of values that were read. One that can cost data needs a proof."""
+    is_cause = all(finding.identity is not original.identity for original in incident.findings)
+    needs_proof = _replaces_data(finding) or has_trait(finding, Trait.DATA_GONE)
+    needs_proof |= finding.code in (*_UNEXPLAINED, Code.OTHER_CLUSTER, Code.MEMBER_REMOVED)
+    return is_cause and not (needs_proof or finding.verify)
 
 
 def _may_have_other_data(incident: Incident, row: EndpointRow) -> bool:

@@ -28,7 +28,6 @@ _FILE_SYSTEM_ERROR = re.compile(
     r"(Input/output|I/O) error|Structure needs cleaning|Stale (NFS )?file handle|not connected"
 )
 _CANNOT_RENAME = re.compile(r"resource busy|cross-device link")
-_PROOF = "the file system's status was read on the node"
 
 
 def failed_file_system(incident: Incident, row: EndpointRow) -> Cause | None:
@@ -42,7 +41,7 @@ def failed_file_system(incident: Incident, row: EndpointRow) -> Cause | None:
         "unreadable",
         (row,),
         f"{row.name}: the file system of its data directory has failed: {error}",
-        "Its data may be intact. Do not replace the member before the disk has been checked.",
+        "Do not replace the member before the disk has been checked.",
         (on_node(row.name, f"stop etcd, {step}" if is_running(row) else step),),
         needs_restart=True,
         verify=on_node(row.name, "run `dmesg -T`"),
@@ -85,7 +84,7 @@ def unusable_disk(incident: Incident, row: EndpointRow) -> Cause | None:
     surroundings = node.surroundings
     quoted = error and f": {error}"
     related = tuple(each for each in incident.problems("disk space") if row.name in each.members)
-    cause = partial(Cause, rows=(row,), needs_restart=not is_running(row), explains=related, proof=_PROOF)
+    cause = partial(Cause, rows=(row,), needs_restart=not is_running(row), explains=related)
     binary = surroundings.file_systems.get(node.binary)
     if binary and "noexec" in binary.options and not is_running(row):
         text = (
@@ -98,8 +97,7 @@ def unusable_disk(incident: Incident, row: EndpointRow) -> Cause | None:
         if (link := surroundings.broken_links.get(path)) and not is_running(row):
             text = f"{row.name}: its {setting} is behind the symlink {link}, whose target does not exist"
             step = on_node(row.name, "mount or restore the target, or correct the symlink")
-            reason = "The data may be intact on a disk that is not mounted, or in a directory that was moved."
-            return cause(Code.DISK_NOT_MOUNTED, "symlink", message=text, reason=reason, steps=(step,))
+            return cause(Code.DISK_NOT_MOUNTED, "symlink", message=text, steps=(step,))
         if (disk := surroundings.file_systems.get(path)) is None:
             continue
         if disk.point == path.rstrip("/") and _CANNOT_RENAME.search(error) and mentions(error, disk.point):
@@ -120,7 +118,7 @@ def unusable_disk(incident: Incident, row: EndpointRow) -> Cause | None:
         if "emergency_ro" in disk.options or "shutdown" in disk.options:
             # Since Linux 6.12, ext4 keeps the option rw after an error, and cannot be remounted.
             if not incident.serves(row):
-                return _stopped_by_kernel(incident, row, disk.point, quoted, _PROOF)
+                return _stopped_by_kernel(incident, row, disk.point, quoted)
         elif (
             "ro" not in disk.options
             and "errors=remount-ro" in disk.options
@@ -131,7 +129,8 @@ def unusable_disk(incident: Incident, row: EndpointRow) -> Cause | None:
                 text for _, text in surroundings.kernel if re.search("(?i)remounting.* read-only", text)
             ]
             if logged or not any(map(surroundings.defined_in.get, _SANDBOX)):
-                return _stopped_by_kernel(incident, row, disk.point, quoted, "")
+                stopped = _stopped_by_kernel(incident, row, disk.point, quoted)
+                return replace(stopped, verify=on_node(row.name, "run `dmesg -T`"))
         is_sandboxed = "ro" not in disk.options and "read-only file system" in error
         if is_sandboxed and (name := next(filter(surroundings.defined_in.get, _SANDBOX), "")):
             where = surroundings.defined_in[name]
@@ -146,7 +145,7 @@ def unusable_disk(incident: Incident, row: EndpointRow) -> Cause | None:
             ):
                 reason = "If the kernel has logged an error of this file system, that is the cause instead."
                 return replace(sandbox, reason=reason, verify=on_node(row.name, "run `dmesg -T`"))
-            return replace(sandbox, proof="the file system is mounted writable outside of the unit")
+            return replace(sandbox, proof=f"{disk.point} is mounted writable outside of the unit")
         # The data directory of a process that serves may be a path in a container, or hidden by a mount.
         if "ro" in disk.options and not incident.serves(row):
             logged = [text for _, text in surroundings.kernel if _DISK_ERROR.search(text)][-1:]
@@ -156,7 +155,7 @@ def unusable_disk(incident: Incident, row: EndpointRow) -> Cause | None:
                 Code.DISK_FAILING,
                 "read-only",
                 message=f"{row.name}: the file system {disk.point} is mounted read-only{quoted}",
-                reason=f"The kernel has logged: {logged[0][:200]}" if logged else "Its data may be intact.",
+                reason=f"The kernel has logged: {logged[0][:200]}" if logged else "",
                 steps=(step,),
             )
         if disk.size and disk.free < MIN_FREE_BYTES and not is_running(row):
@@ -173,19 +172,17 @@ def unusable_disk(incident: Incident, row: EndpointRow) -> Cause | None:
     return None
 
 
-def _stopped_by_kernel(incident: Incident, row: EndpointRow, point: str, quoted: str, proof: str) -> Cause:
+def _stopped_by_kernel(incident: Incident, row: EndpointRow, point: str, quoted: str) -> Cause:
     step = f"unmount {point}, repair it with fsck, and mount it again"
     return Cause(
         Code.DISK_FAILING,
         "file system error",
         (row,),
         f"{row.name}: the kernel has stopped all writes to the file system {point} after an error{quoted}",
-        "The mount keeps the option rw, and a remount does not help. Its data may be intact.",
+        "The mount keeps the option rw, and a remount does not help.",
         (on_node(row.name, f"stop etcd, {step}" if is_running(row) else step),),
         needs_restart=True,
         explains=tuple(finding for finding in incident.problems("disk space") if row.name in finding.members),
-        proof=proof,
-        verify="" if proof else on_node(row.name, "run `dmesg -T`"),
     )
 
 

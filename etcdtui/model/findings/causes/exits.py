@@ -7,36 +7,28 @@ from itertools import takewhile
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings import startup
 from etcdtui.model.findings.base import on_node
+from etcdtui.model.findings.causes.differences import DATA_SETTINGS
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, peer_urls
-from etcdtui.model.findings.causes.last_run import last_lines, undo_change
+from etcdtui.model.findings.causes.last_run import changed_since_exit, last_lines, still_fails, undo_change
 from etcdtui.model.findings.causes.paths import describe_paths, paths_in
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.mounts import storage_of
 from etcdtui.model.findings.startup_errors import common_form
 from etcdtui.model.health import Remedy, Step
+from etcdtui.model.observed.evidence import LogTopic
 from etcdtui.model.settings.effective import split_urls
+from etcdtui.model.state.space import low_disks
+from etcdtui.model.text import name_list, si_bytes
 from etcdtui.model.unknown import PRESENT
 
-CLOCK_MARGIN = 3.0
-"""Seconds by which etcd's own last write to a file can be newer than its last log line."""
 _CANNOT_BIND = re.compile(r"listen tcp (\[?([\da-f.:]+)\]?):\d+: bind: cannot assign")
 _NO_CLUSTER = "cannot fetch cluster info"
-_ACKNOWLEDGED = re.compile(r"tocommit\((\d{1,20})\)")
+ACKNOWLEDGED = re.compile(r"tocommit\((\d{1,20})\)")
 
 
-def _changed_since_exit(incident: Incident, row: EndpointRow, *, of_data: bool) -> list[str]:
-    """Return the files that are newer than the error. In a restart loop, each start changes some."""
-    node = incident.node(row)
-    if not node.failed_at or row.node is None or row.node.is_restarting:
-        return []
-
-    margin = CLOCK_MARGIN if of_data else 0
-    return [
-        path
-        for path, file in node.files.items()
-        if file and not file.is_directory and file.changed > node.failed_at + margin
-        if of_data == ("/member/" in path or path.endswith(".wal"))
-    ]
+def _newer_file(incident: Incident, row: EndpointRow, *, of_data: bool) -> str:
+    files = changed_since_exit(incident, row, of_data=of_data)
+    return next((f"{path} has changed since then" for path, is_newer in files.items() if is_newer), "")
 
 
 def port_in_use(error: str) -> int:
@@ -45,38 +37,76 @@ def port_in_use(error: str) -> int:
 
 
 def refuted(incident: Incident, row: EndpointRow) -> Cause | None:
-    """Report an error in the log that the member's data, the sockets or the member list contradicts."""
-    error = incident.exit_error(row)
-    data = incident.node(row).data
-    failure = startup.recognize(error)
-    if failure is None or not (
-        start_failures := [x for x in incident.with_code(failure.code) if x.row == row.key]
-    ):
+    """Report an error in the log that a value of the present contradicts."""
+    failure = startup.recognize(incident.exit_error(row))
+    logged = [x for x in incident.with_code(failure.code) if x.row == row.key] if failure else []
+    if not failure or not logged or not (fact := _contradiction(incident, row, failure)):
         return None
-    fact = ""
-    has_data = data is not None and bool(data.member_id)
+    return replace(may_start(incident, row, fact), explains=tuple(logged))
+
+
+def _contradiction(incident: Incident, row: EndpointRow, failure: startup.Failure) -> str:
+    """Return the value that contradicts a known error; empty if there is none, or if it was not read."""
+    node = incident.node(row)
+    error = incident.exit_error(row)
+    data = node.data
+    settings = incident.settings(row)
+
     if failure.code is Code.MEMBER_REMOVED:
         if data and row.member and row.member.id == data.member_id and incident.references(row):
-            fact = f"its member {row.member.hex_id} is still in the member list"
-    elif acknowledged := _ACKNOWLEDGED.search(error):
+            return f"its member {row.member.hex_id} is still in the member list"
+    elif acknowledged := ACKNOWLEDGED.search(error):
         if data and data.raft_index >= int(acknowledged[1]):
-            fact = f"its WAL now reaches raft index {data.raft_index}"
+            return f"its WAL now reaches raft index {data.raft_index}"
     elif failure.is_data_gone:
-        if has_data and (changed := _changed_since_exit(incident, row, of_data=True)):
-            fact = f"{changed[0]} has changed since then"
-    elif (port := port_in_use(error)) and (sockets := incident.node(row).sockets):
-        settings = incident.settings(row).values.values()
-        is_given_twice = sum(x.value.count(f":{port}") for x in settings if x.name.startswith("listen-")) > 1
-        if not is_given_twice and all(socket.port != port for socket in sockets):
-            fact = f"nothing listens on port {port} now"
-    if not fact:
-        return None
-    cause = may_start(incident, row, f"This error may no longer apply: {fact}.")
-    return replace(cause, explains=tuple(start_failures))
+        if data and data.member_id:
+            return _newer_file(incident, row, of_data=True)
+    elif (port := port_in_use(error)) and node.sockets:
+        listeners = (x.value for x in settings.values.values() if x.name.startswith("listen-"))
+        is_given_twice = sum(urls.count(f":{port}") for urls in listeners) > 1
+        if not is_given_twice and all(socket.port != port for socket in node.sockets):
+            return f"nothing listens on port {port} now"
+    elif row.node is None or row.node.may_restart or node.is_pod:
+        # The error of a restart loop is current, and a container has its own addresses and disks.
+        return ""
+    elif address := _CANNOT_BIND.search(error):
+        if address[2] in (*node.addresses, *node.loopbacks):
+            return f"its host has {address[2]} now"
+    elif "no space left" in error and _crashes(incident, row) == 1:  # text of the kernel
+        return _free_space(incident, row)
+    return ""
 
 
-def may_start(incident: Incident, row: EndpointRow, reason: str) -> Cause:
-    """Return the cause for an error that seems to be outdated, with a start as its fix."""
+def _free_space(incident: Incident, row: EndpointRow) -> str:
+    """Describe the disks of a member's data, if all of them were read and have room."""
+    paths = filter(None, map(incident.settings(row).get, DATA_SETTINGS))
+    disks = [incident.node(row).surroundings.file_systems.get(path) for path in paths]
+    texts = []
+    for disk in disks:
+        if disk is None or any(low_disks([(disk.free, disk.size)])) or disk.free_inodes * 10 < disk.inodes:
+            return ""
+        texts.append(f"{disk.point} has {si_bytes(disk.free)} free now")
+    return " and ".join(dict.fromkeys(texts))
+
+
+def _valid_certificates(incident: Incident, row: EndpointRow) -> str:
+    now = incident.state.wall_time
+    facts = [fact for fact in incident.facts.certificates if fact.member == row.name and fact.file]
+    if not facts or any(flaw.is_fatal for fact in facts for flaw in fact.problems_at(now)):
+        return ""
+    return f"{name_list({fact.file for fact in facts})} can be used now"
+
+
+def _crashes(incident: Incident, row: EndpointRow) -> int:
+    """Count the runs of the last hour that have ended like the last one."""
+    node = incident.node(row)
+    crashes = [group for group in node.warnings if group.topic is LogTopic.CRASH]
+    return max(crashes, key=lambda group: group.last).times if crashes else 1
+
+
+def may_start(incident: Incident, row: EndpointRow, fact: str) -> Cause:
+    """Return the cause for an error that is older than a fact, with a start as its fix."""
+    reason = f"This error may no longer apply: {fact}."
     return replace(_exited(incident, row, incident.exit_error(row), can_succeed=True), reason=reason)
 
 
@@ -175,6 +205,8 @@ def nothing_to_join(incident: Incident, row: EndpointRow) -> Cause | None:
         "Each member waits for the others, so a start would fail in the same way.",
         (step,),
         needs_restart=True,
+        proof=(proof := still_fails(incident, row)),
+        verify="" if proof else incident.read_log(row),
     )
 
 
@@ -201,27 +233,35 @@ def exited(incident: Incident, row: EndpointRow) -> Cause | None:
     if any(finding.remedies and finding.row in (row.key, row.name) for finding in incident.problems("drift")):
         # The StatefulSet's checks also know the errors of a chart's start script.
         return None
+    cause = _exited(incident, row, error, can_succeed=False)
     if node.trial:
-        proof = f"a trial start with its current settings fails too: {node.trial}"
-        return replace(_exited(incident, row, error, can_succeed=False), proof=proof, verify="")
-    failure = startup.recognize(error)
-    reason = ""
+        return replace(cause, proof=still_fails(incident, row), verify="")
+
+    if node.has_crashed and (crashes := _crashes(incident, row)) == 1:
+        reason = "The last hour of its log has this crash only once."
+        return replace(_exited(incident, row, error, can_succeed=True), reason=reason)
+    if fact := _change_since_error(incident, row):
+        return may_start(incident, row, fact)
     if node.has_crashed:
-        reason = "It has served until this error, so a start may succeed."
-    elif failure and failure.check == "lost data" and storage_of(incident.state, row).data is PRESENT:
-        reason = "Its data directory has a WAL and a database again, so a start may succeed."
-    elif failure and failure.is_in_facts and failure.settings is None:
-        # Otherwise the check of the certificates or the addresses would have explained the error.
-        reason = "Its certificates and addresses are valid now, so a start may succeed."
-    elif changed := _changed_since_exit(incident, row, of_data=False):
-        reason = f"{changed[0]} has changed since then, so a start may succeed."
-    elif incident.lacked_peers(row) and (probe := _failing_probe(incident, row)):
-        cause = _exited(incident, row, error, can_succeed=False)
+        return replace(cause, reason=f"{crashes} runs within an hour have ended with this error.")
+
+    if not incident.lacked_peers(row):
+        return cause
+    if probe := _failing_probe(incident, row):
         return replace(cause, reason=f"Its node still reaches no peer ({probe}).")
-    elif incident.lacked_peers(row):
-        reason = "It needs its peers to start. A start succeeds once they can be reached."
-    cause = _exited(incident, row, error, can_succeed=bool(reason))
-    return replace(cause, reason=reason or cause.reason)
+    return replace(_exited(incident, row, error, can_succeed=True), reason="It needs its peers to start.")
+
+
+def _change_since_error(incident: Incident, row: EndpointRow) -> str:
+    """Return a reason why the next start can end differently; empty without one."""
+    failure = startup.recognize(incident.exit_error(row))
+    if failure and failure.check == "lost data" and storage_of(incident.state, row).data is PRESENT:
+        return "its data directory has a WAL and a database again"
+
+    fact = _contradiction(incident, row, failure) if failure else ""
+    if failure and failure.check == "certificates" and not (row.node and row.node.is_restarting):
+        fact = _valid_certificates(incident, row)
+    return fact or _newer_file(incident, row, of_data=False)
 
 
 def start_remedies(incident: Incident, row: EndpointRow) -> tuple[Remedy, ...]:
@@ -244,7 +284,7 @@ def _exited(incident: Incident, row: EndpointRow, error: str, *, can_succeed: bo
         f"exit {can_succeed} {common_form(error)}",
         (row,),
         f"{row.name} {'crashed' if has_crashed else 'failed to start'}: {error}",
-        "etcdtui sees no repair since this error, so another start would probably fail too.",
+        "" if can_succeed else "etcdtui sees no repair since this error.",
         (step or _investigate(incident, row),),
         needs_restart=True,
         remedies=start_remedies(incident, row) if can_succeed else (),

@@ -27,8 +27,8 @@ def failing(incident: Incident, row: EndpointRow) -> Cause | None:
         return None
 
     step = (
-        f"check that {row.name} accepts its own server certificate as a client certificate (clientAuth), "
-        "and can connect to its own listen-client-urls"
+        f"let {row.name} accept its own server certificate as a client certificate (clientAuth), "
+        "and connect to its own listen-client-urls"
     )
     text = f"{row.name} serves gRPC, but its HTTP API fails: {link.detail}"
     return Cause(Code.HTTP_API_FAILS, "", (), text, steps=(step,), is_warning=True)

@@ -17,6 +17,7 @@ from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.model.observed.network import Link
 from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.tls import FILE_KINDS
+from etcdtui.model.text import duration
 
 PROBATION_PERIOD = 3600.0
 """Seconds during which a start is not yet taken as good: a member can start and still be unusable."""
@@ -49,7 +50,7 @@ class Cause:
     details: tuple[str, ...] = ()
     proof: str = ""
     verify: Step = ""
-    """See `Finding` for both."""
+    """See `Finding` for both. Without either, the message must consist of values that were just read."""
     held_back: tuple[EndpointRow, ...] = ()
     """The members that are down only because they wait for `rows`."""
     facts: tuple[str, ...] = ()
@@ -160,6 +161,18 @@ class Incident:
 
     def exit_error(self, row: EndpointRow) -> str:
         return "" if is_running(row) else shortened(self.node(row).exit_error)
+
+    def ago(self, row: EndpointRow, moment: float) -> str:
+        """Return the age of a time of a node's clock, as in `` 5s ago``. Empty if the time is unknown."""
+        seconds = self.state.wall_time - self.node(row).our_time(moment)
+        return f" {duration(max(0, seconds))} ago" if moment else ""
+
+    def exited_at(self, row: EndpointRow) -> float:
+        """Return the time of `exit_error` on the node's clock; 0 if it is unknown."""
+        node = self.node(row)
+        if node.pod and node.pod.etcd:
+            return node.pod.etcd.exited_at
+        return node.failed_at or (node.unit_failure.ended_at if node.unit_failure else 0)
 
     def read_log(self, row: EndpointRow) -> Step:
         """Return the step that shows the end of a member's log."""

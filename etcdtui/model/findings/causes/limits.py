@@ -13,7 +13,7 @@ from etcdtui.model.findings.metrics import MEMORY_SHARE
 from etcdtui.model.health import Finding
 from etcdtui.model.monitoring.measures import TREND_WINDOW
 from etcdtui.model.observed.surroundings import Limit, OomKill, Resource
-from etcdtui.model.text import duration, si_bytes
+from etcdtui.model.text import si_bytes
 
 THROTTLED_PERCENT, THROTTLED_PERCENT_IF_SLOW = 80, 30
 """The share of periods in which a CPU quota is used up, for a member without and with symptoms."""
@@ -67,7 +67,7 @@ def reached_limit(incident: Incident, row: EndpointRow) -> Cause | None:
         _CODES.get(suspects[0], Code.RESOURCE_LIMIT),
         lack,
         (row,),
-        f"{row.name} has run out of {lack}: {error}",
+        f"{row.name} ran out of {lack}: {error}",
         "Its process is gone, and its start command sets no such limit. It may inherit one from its parent."
         if unread
         else "etcd has no limit of its own for that, so the host may have run out.",
@@ -132,9 +132,6 @@ def _reached(incident: Incident, row: EndpointRow, limit: Limit, error: str) -> 
         needs_restart=not is_running(row) or resource in _SIZES[:3],
         explains=_related(incident, row),
         is_warning=incident.serves(row) and resource not in _CODES,
-        proof="the limit and its use were read on the node"
-        if limit.used is not None
-        else "the limit is set, and etcd has exited with the error that it causes",
     )
 
 
@@ -145,7 +142,6 @@ def oom_killed(incident: Incident, row: EndpointRow) -> Cause | None:
     if row.node is None or (not runs and (node.was_shut_down or node.exit_error)):
         return None
     kills = node.surroundings.oom_kills
-    proof = "the kernel has logged the kill of this process"
     if runs:
         if not kills and (limit := node.surroundings.has_killed):
             # Without the kernel's log there is only the cgroup's counter, which has no time.
@@ -168,7 +164,6 @@ def oom_killed(incident: Incident, row: EndpointRow) -> Cause | None:
         where = "resources.limits.memory of its pod"
         pod_limit = Limit(Resource.MEMORY, size, None, where) if size else None
         kill = OomKill(time=0, is_own=True, used=0, limit=pod_limit)
-        proof = "Kubernetes reports OOMKilled for its container"
     if kill is None:
         return None
     text = f"{row.name} ran out of memory and was killed by the OOM killer"
@@ -181,8 +176,8 @@ def oom_killed(incident: Incident, row: EndpointRow) -> Cause | None:
         text += ": its host had no memory left"
         if kill.used:
             text += f", and etcd used {si_bytes(kill.used)}"
-    if runs and kill.time:
-        text += f", {duration(max(0, incident.state.wall_time - kill.time))} ago"
+    if kill.time:
+        text += f",{incident.ago(row, kill.time)}"
     step = _raise(limit) if limit else "free memory on the host, or add some"
     cause = Cause(
         Code.OOM_KILLED,
@@ -194,7 +189,6 @@ def oom_killed(incident: Incident, row: EndpointRow) -> Cause | None:
         needs_restart=not runs and not row.node.is_restarting,
         explains=tuple(finding for finding in incident.problems("memory") if row.name in finding.members),
         is_warning=incident.serves(row),
-        proof=proof,
     )
     return cause if kill.is_own else replace(cause, verify=on_node(row.name, "run `dmesg -T | grep -i oom`"))
 
@@ -211,7 +205,6 @@ def frozen(incident: Incident, row: EndpointRow) -> Cause | None:
         f"{row.name} is frozen: its cgroup is paused ({file})",
         "A backup tool, `docker pause` or `systemctl freeze` has suspended it.",
         (on_node(row.name, f"resume it with the tool that paused it, or run `{thaw}`"),),
-        proof="the state of the cgroup was read on the node",
     )
 
 
@@ -239,7 +232,7 @@ def throttled(incident: Incident, row: EndpointRow) -> Cause | None:
             if (limit.used or 0) < THROTTLED_PERCENT:
                 # The counters are as old as the cgroup, so the throttling may be over.
                 return replace(cause, verify=on_node(row.name, "run `top -b -n 2`"))
-            return replace(cause, proof="cpu.stat of its cgroup counts the periods")
+            return cause
         if limit.resource is Resource.DISK_IO and any(finding.check != "network" for finding in slow):
             text = f"{row.name} is slow, and its disk writes are throttled to {limit.value} per second"
             verify = on_node(row.name, "run `iostat -x 1 5`")

@@ -14,6 +14,9 @@ from etcdtui.model.observed.network import NO_ANSWER, TIMED_OUT, Layer, Link
 from etcdtui.model.state.advertised import is_loopback, parse_ip
 from etcdtui.model.text import plural
 
+_RESTART_TIME = 60.0
+"""Seconds from a kill until the next etcd listens. The kubelet's default grace period is 30 s."""
+
 
 def peer_links(incident: Incident) -> tuple[Link, ...]:
     """Return the matrix of all members, row by row."""
@@ -188,9 +191,20 @@ def _probed(incident: Incident, source: EndpointRow, target: EndpointRow, url: s
         return link(Layer.DNS, f"it resolves to {', '.join(probe.addresses)}")
     if probe.failed is Layer.TCP and listens(incident, target, url) is False:
         return link(Layer.SOCKET, f"nothing listens at {address}")
+    if probe.failed is Layer.TCP and probe.error != TIMED_OUT and _has_just_ended(incident, target):
+        return link(Layer.PROCESS, "its container has just ended or been killed")
     if probe.failed is Layer.TCP and hangs(incident, target):
         return link(Layer.IDENTITY, "the port does not answer, not even in its own pod")
     return link(probe.failed, probe.error, bool(probe.passed or probe.failed))
+
+
+def _has_just_ended(incident: Incident, row: EndpointRow) -> bool:
+    """Return whether a pod's etcd may have ended between the poll and the probes."""
+    pod = incident.node(row).pod
+    if pod is None or pod.etcd is None:
+        return False
+    ended_at = max(pod.etcd.exited_at, pod.etcd.last_kill.at if pod.etcd.last_kill else 0)
+    return pod.etcd.started_at is None or incident.state.wall_time - ended_at < _RESTART_TIME
 
 
 def _is_misdirected(incident: Incident, target: EndpointRow, url: str, probe: Probe) -> bool:

@@ -10,7 +10,7 @@ from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.causes.handshakes import advice_for
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions, without_row
-from etcdtui.model.findings.causes.links import are_connected, client_links, is_stray
+from etcdtui.model.findings.causes.links import are_connected, client_links, is_stray, listens
 from etcdtui.model.findings.causes.search import Search
 from etcdtui.model.findings.causes.unknown import frequent_error
 from etcdtui.model.findings.codes import Code
@@ -20,7 +20,6 @@ from etcdtui.model.observed.network import Layer, Link
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import name_list
 
-_BLOCKED = "etcd runs, so a firewall, a NetworkPolicy or a route blocks it. A restart does not help."
 _DROPS_BY_DEFAULT = re.compile(
     r"hook (input|output) .*policy drop|^-P (INPUT|OUTPUT) DROP|^-A INPUT -j (DROP|REJECT)|^reject with"
 )
@@ -169,13 +168,16 @@ def _cause(
     elif layer is Layer.TCP:
         text = f"TCP to the {side} port {ports} fails ({error})"
         words = {word for _, address in sources for word in (str(address.port), address.host)}
-        reason = _firewall(incident, blamed, words) or _BLOCKED
+        targets = [(rows[target], address) for target, address in sources]
+        listening = _join(row.name for row, address in targets if _is_listening(incident, row, address))
+        blocked = f"etcd listens on {listening}, so a firewall, a NetworkPolicy or a route is in the way."
+        reason = _firewall(incident, blamed, words) or blocked
         steps = [
             f"allow TCP from {names if side == 'peer' else 'its clients'} to {address}"
             for (_, address), names in sources.items()
         ]
         steps = [*_route_removals(incident, words)] or steps
-        if doubt := _doubt(incident, [(rows[target], address) for target, address in sources], words):
+        if doubt := _doubt(incident, targets, words):
             reason, step, verify = doubt
             steps = [step]
         if "cannot assign" in error:  # text of the kernel
@@ -230,6 +232,14 @@ def _closed_client_ports(incident: Incident, links: Sequence[Link]) -> str:
     return _join(str(address.port) for link in failing if (address := parse_address(link.url)))
 
 
+def _is_listening(incident: Incident, row: EndpointRow, address: Address) -> bool:
+    """Return whether a socket, a probe or the poll shows that etcd has opened its port."""
+    probes = filter(None, (node.probes.get(address.url) for node in incident.evidence.values()))
+    is_reached = any(probe.passed not in (None, Layer.DNS) for probe in probes)
+    has_answered = row.reading.answered or row.reading.tls_error is not None
+    return bool(listens(incident, row, address.url)) or is_reached or has_answered
+
+
 def _doubt(
     incident: Incident, targets: Sequence[tuple[EndpointRow, Address]], words: Collection[str]
 ) -> tuple[str, Step, Step] | None:
@@ -245,22 +255,14 @@ def _doubt(
         )
         return (
             f"The member list may have an old address: {'; '.join(facts)}.",
-            "restore the old address, or correct the member's URL; behind NAT, check the translation",
+            "restore the old address, or correct the member's URL; behind NAT, correct the translation",
             on_node(strays[0][0].name, "run `ip address`"),
         )
-    for row, _ in targets:
-        node = incident.node(row)
-        if node.is_pod and not node.probes and not row.reading.answered:
+    for row, address in targets:
+        if not _is_listening(incident, row, address):
             return (
-                f"{row.name} could not be probed from inside. It may hang, or its packets may be dropped.",
-                f"check the process and the node of {row.name}, then the network between the pods",
-                incident.read_log(row),
-            )
-        is_port_closed = row.reading.was_refused and row.reading.tls_error is None
-        if node.is_pod and node.sockets is None and is_port_closed:
-            return (
-                f"{row.name} refuses clients too. Its etcd may not be listening yet.",
-                f"check the process of {row.name}, then the network between the pods",
+                f"Nothing shows whether {row.name} listens at {address}.",
+                f"bring back the node or the process of {row.name}; if both run, repair the network to it",
                 incident.read_log(row),
             )
     return None

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from etcdtui.model.cluster import EndpointRow
-from etcdtui.model.findings.causes.incident import Incident, client_urls, peer_urls
+from etcdtui.model.findings.causes.incident import Incident, client_urls, is_running, peer_urls
 from etcdtui.model.findings.causes.links import listens
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.fates import (
@@ -16,12 +16,18 @@ from etcdtui.model.findings.fates import (
     set_aside,
 )
 from etcdtui.model.findings.notes import note_of
+from etcdtui.model.findings.startup_errors import recognize
 from etcdtui.model.health import Finding
 from etcdtui.model.text import name_list, sanitize
 
 
 def outcome(incident: Incident, row: EndpointRow) -> MemberFate:
     node = incident.node(row)
+    # etcd logs its start, or the setting that it rejects.
+    has_failed = node.pod is not None and node.pod.etcd is not None and bool(node.pod.etcd.exit_code)
+    if has_failed and node.log and not (node.starts or node.exit_error or is_running(row)):
+        return MemberFate(Fate.NEVER_RAN, failure.check if (failure := recognize(node.log[-1])) else "")
+
     result = outcome_of(row, incident.exit_error(row) if node.log or node.exit_error else None)
     if result.fate is Fate.RUNS:
         urls = (*peer_urls(row, incident.members), *client_urls(row))

@@ -9,9 +9,10 @@ from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.causes.differences import Difference
 from etcdtui.model.findings.causes.exits import may_start
 from etcdtui.model.findings.causes.incident import Cause, Incident
+from etcdtui.model.findings.causes.last_run import still_fails
 from etcdtui.model.findings.causes.settings import blame, is_edited, is_named
 from etcdtui.model.findings.codes import Code
-from etcdtui.model.findings.rules import EXITED, Trait, has_trait
+from etcdtui.model.findings.rules import Trait, has_trait
 from etcdtui.model.findings.startup_errors import Failure, recognize
 from etcdtui.model.health import Step
 from etcdtui.model.observed.evidence import parse_address
@@ -90,6 +91,8 @@ def _from_member_list(incident: Incident, row: EndpointRow, added: Member) -> It
     if suspects and incident.value_of(row, "initial-cluster-state") in ("", "new"):
         state = settings.get("initial-cluster-state") or None
         suspects.append(Difference("initial-cluster-state", state, "existing", "joining needs existing"))
+    if suspects and (discovery := settings.get("discovery")):
+        suspects.append(Difference("discovery", discovery, None, "that is only for a new cluster"))
     yield from suspects
 
 
@@ -120,8 +123,8 @@ def rejected(incident: Incident, row: EndpointRow) -> Cause | None:
 
     suspects = _suspects(settings, failure, error)
     related = tuple(finding for finding in incident.with_code(failure.code) if finding.row == row.key)
-    if reason := _correction(incident, row, failure, suspects):
-        return replace(may_start(incident, row, reason), explains=related)
+    if fact := _correction(incident, row, failure, suspects):
+        return replace(may_start(incident, row, fact), explains=related)
 
     # etcd exits at the first wrong setting, but all of them have to be corrected.
     problems = settings.wrong_values
@@ -137,6 +140,7 @@ def rejected(incident: Incident, row: EndpointRow) -> Cause | None:
     else:
         steps = [on_node(row.name, f"correct {subject} in {_files(settings, suspects)}: {failure.repair}")]
 
+    proof = still_fails(incident, row)
     return Cause(
         Code.SETTING_BREAKS_MEMBER if is_edited(incident, row) else failure.code,
         f"{failure.pattern} {suspects}",
@@ -145,7 +149,8 @@ def rejected(incident: Incident, row: EndpointRow) -> Cause | None:
         steps=tuple(steps),
         needs_restart=True,
         explains=related,
-        proof=EXITED,
+        proof=proof,
+        verify="" if proof or problems else incident.read_log(row),
         facts=tuple(filter(None, facts)),
     )
 
@@ -177,10 +182,10 @@ def _correction(incident: Incident, row: EndpointRow, failure: Failure, suspects
 
     # A trial start has its own name, URLs and directories.
     if node.trial == "" and not failure.is_of_first_start and not any(map(is_per_member, suspects)):
-        return "A trial start with its current settings succeeds."
+        return "a trial start with its current settings succeeds"
     for path in node.sources:
         if (file := node.files.get(path)) and 0 < node.last_logged < file.changed:
-            return f"{path} has changed since then, so a start may succeed."
+            return f"{path} has changed since then"
     return ""
 
 

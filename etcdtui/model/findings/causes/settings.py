@@ -219,7 +219,8 @@ def forced_new_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
         return None
     where = settings.values["force-new-cluster"].where
     text = f"{row.name} runs with force-new-cluster ({where}), so it has removed all other members"
-    steps = split[0].manual if split else ("keep the data of the other nodes, and diagnose again",)
+    rejoin = "keep the data of the other nodes, and add them as new members if this member has all writes"
+    steps = split[0].manual if split else (rejoin,)
     return Cause(
         Code.FORCED_NEW_CLUSTER,
         "force-new-cluster",
@@ -230,7 +231,6 @@ def forced_new_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
         else "It does that at every start, so members that are added again would be removed again.",
         (on_node(row.name, f"remove `force-new-cluster` from {where}"), *steps),
         explains=(*removed, *incident.problems("membership", "nodes", "data", "number of voters")),
-        proof="the setting was read on the node",
     )
 
 
@@ -323,7 +323,8 @@ def _to_check(incident: Incident, row: EndpointRow, names: Sequence[str], error:
         return None
     values = incident.settings(row).values
     suspects = [Difference(name, values[name].value, None, "") for name in names]
-    step = on_node(row.name, f"check {' and '.join(names)} in {values[names[0]].where}")
+    removal = f"remove {' and '.join(names)} from {values[names[0]].where}"
+    step = on_node(row.name, f"{removal}, or use values that all members and their certificates support")
     cause = blame(incident, row, suspects, _failure(row), error)
     return replace(cause, steps=(step,), reason=_LIKELY, verify=incident.read_log(row))
 

@@ -37,7 +37,6 @@ def restored_snapshot(search: Search) -> Iterator[Cause]:
                 f"the revision fell from at least {start.earlier_revision} to {leader.revision}",
                 steps=(RESTART_WATCHERS,),
                 is_warning=True,
-                proof=f"the log of {row.name} has the earlier revision, and then a start from restored data",
             )
             return
 
@@ -65,5 +64,4 @@ def outdated_settings(incident: Incident, row: EndpointRow) -> Cause | None:
         f"and {first.where} now has {first.value}",
         steps=(f"restart etcd on {row.name}",),
         remedies=(Remedy("restart-node", row.key),),
-        proof="the file is newer than the process, which has logged the other value",
     )

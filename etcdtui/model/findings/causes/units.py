@@ -38,15 +38,15 @@ def failed_dependency(incident: Incident, row: EndpointRow) -> Cause | None:
     step = f"repair {unit} (see `systemctl status {quoted}`), and run `systemctl start {quoted}`"
     # A member that has lost its data must not be started.
     has_data = storage_of(incident.state, row).data is PRESENT
+    start = () if has_data else (f"then start etcd on {row.name}, if it still has its data",)
     return Cause(
         Code.UNIT_FAILS,
         unit,
         (row,),
         message,
         "systemd does not run etcd without it, so replacing the member does not help.",
-        (on_node(row.name, step),) if has_data else (on_node(row.name, step), "then diagnose again"),
+        (on_node(row.name, step), *start),
         needs_restart=has_data,
-        proof=f"systemd shows {unit} as {state}",
     )
 
 
@@ -65,7 +65,6 @@ def failed_unit(incident: Incident, row: EndpointRow) -> Cause | None:
         values = {name: value for name, value in failure.values.items() if name in result.directives.split()}
         failure = failure._replace(values=values)
     kills = Mark.KILLS in result.marks
-    proof = "systemd reports this" if failure.times else "etcd serves already"
     missing = " and ".join(path for path in failure.paths if node.files.get(path, path) is None)
     cause = Cause(
         Code.UNIT_STOPS_ETCD if kills else Code.UNIT_FAILS,
@@ -77,7 +76,7 @@ def failed_unit(incident: Incident, row: EndpointRow) -> Cause | None:
         (on_node(row.name, _step(failure, result, missing)),),
         needs_restart=True,
         is_warning=incident.serves(row) or Mark.MAY_START in result.marks,
-        proof=proof + (missing and f", and the host lacks {missing}"),
+        proof=missing and f"the host lacks {missing}",
         verify=incident.read_log(row) if Mark.LIKELY in result.marks else "",
         facts=last_lines(node) if kind in ("start command", "not ready") else (),
     )
@@ -91,7 +90,7 @@ def failed_unit(incident: Incident, row: EndpointRow) -> Cause | None:
     may_be_repaired = kind == "start command" or _may_be_repaired(node, failure)
     if not row.node.run_state.has_ended or row.node.is_restarting or not may_be_repaired:
         return cause
-    reason = "systemd has not tried again since. If the fault has been repaired, a start succeeds."
+    reason = "systemd has not tried again since."
     return replace(
         cause, reason=reason, remedies=start_remedies(incident, row), verify=incident.read_log(row)
     )

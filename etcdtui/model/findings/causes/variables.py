@@ -61,7 +61,7 @@ def proxy(incident: Incident, row: EndpointRow) -> Cause | None:
         name,
         (row,),
         f"{text}: it has {name}{f' ({where})' if where else ''}, and NO_PROXY does not exempt them",
-        "etcd obeys the proxy variables. Its data is not affected.",
+        "etcd obeys the proxy variables.",
         (on_node(row.name, step),),
         needs_restart=True,
         explains=tuple(finding for finding in incident.problems("removed member") if finding.row == row.key),
@@ -73,7 +73,7 @@ def proxy(incident: Incident, row: EndpointRow) -> Cause | None:
             facts.append("a direct connection from the node works")
         if logged:
             facts.append(f'etcd logs "{logged}"')
-        return replace(cause, proof=f"the process has the variable; {'; '.join(facts)}")
+        return replace(cause, proof="; ".join(facts))
     url = next((url for other in peers for url in peer_urls(other, incident.members)), row.endpoint)
     verify = f"run `curl -i --proxy {node.surroundings.variables[name]} {url}/version`"
     return replace(cause, verify=on_node(row.name, verify))

@@ -13,7 +13,7 @@ _EFFECTS = {
     "CORRUPT": "the cluster refuses reads and writes",
 }
 _CAUSES = {
-    "NOSPACE": "this member's database has reached its quota",
+    "NOSPACE": "this member's database reached its quota",
     "CORRUPT": "this member's data differs from that of the others",
 }
 

@@ -9,6 +9,7 @@ from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings import startup
 from etcdtui.model.findings.causes.handshakes import replacement_in_pod
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
+from etcdtui.model.findings.causes.last_run import still_fails
 from etcdtui.model.findings.causes.pods.common import of_pod, pods_of
 from etcdtui.model.findings.causes.pods.faults import Fault, cause_of, container_fault
 from etcdtui.model.findings.codes import Code
@@ -46,7 +47,7 @@ def known_error(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
         f"{row.name}: {failure.meaning} ({error})",
         steps=(step,),
         needs_restart=True,
-        proof="etcd has exited with this error at its last start",
+        proof=still_fails(incident, row),
     )
 
 
@@ -130,8 +131,7 @@ def exiting_container(incident: Incident, row: EndpointRow, pod: Pod) -> Cause |
         # The command has started etcd. A log that was read during a restart may still lack the error.
         return None
     cause = cause_of(incident, row, pod, _etcd_fault)
-    reason = "etcd has logged no error of its own, and the kubelet has already retried."
-    return cause and replace(cause, reason=reason, verify=incident.read_log(row))
+    return cause and replace(cause, reason="", verify=incident.read_log(row))
 
 
 def _etcd_fault(incident: Incident, pod: Pod) -> Fault | None:

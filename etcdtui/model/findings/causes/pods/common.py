@@ -12,7 +12,6 @@ from etcdtui.model.kubernetes.pods import Pod
 from etcdtui.model.observed.evidence import NodeEvidence
 from etcdtui.suggestions import Command
 
-REPORTED = "Kubernetes reports this"
 NOT_ETCD = "etcd does not run, so restarting or replacing the member does not help."
 _OWN_REMEDY = (Code.PVC_LOST, Code.PVC_FOREIGN, Code.POD_NOT_TERMINATING, Code.POD_NODE_LOST)
 """The findings of the drift check that say more than the state of the pod does."""

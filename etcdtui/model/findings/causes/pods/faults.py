@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings.causes.incident import PROBATION_PERIOD, Cause, Incident
-from etcdtui.model.findings.causes.pods.common import NOT_ETCD, REPORTED, evidence_of, pods_of
+from etcdtui.model.findings.causes.pods.common import NOT_ETCD, evidence_of, pods_of
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.pod_reasons import (
     PLAIN_EXITS,
@@ -136,7 +136,6 @@ def cause_of(
         tuple(steps),
         # The controller replaces a pod that has ended.
         needs_restart=fix is not None and fix.value is not None and fault.row not in REASONS[Source.POD],
-        proof=REPORTED,
     )
 
 

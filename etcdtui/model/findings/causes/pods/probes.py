@@ -76,7 +76,6 @@ def _kills(incident: Incident, row: EndpointRow, pod: Pod, kind: str) -> Cause:
         (step,),
         needs_restart=edits,
         explains=tuple(incident.problems("elections")),
-        proof="the events of the pod report the failed probe and the kill",
     )
 
 
@@ -106,7 +105,6 @@ def never_ready(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
         "etcd runs, but Services send no clients to a pod that is not ready.",
         (step,),
         needs_restart=edits,
-        proof="the events of the pod report the failed probe",
     )
 
 

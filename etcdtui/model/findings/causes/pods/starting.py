@@ -8,7 +8,6 @@ from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
 from etcdtui.model.findings.causes.pods.common import (
     NOT_ETCD,
-    REPORTED,
     evidence_of,
     of_pod,
     pods_of,
@@ -58,7 +57,7 @@ _WAITS_FOR_VOLUME = re.compile(r"unbound|persistent volumes to bind|binding volu
 
 def _cause(code: Code, topic: str, row: EndpointRow, message: str, *steps: str, edits: bool = True) -> Cause:
     """`edits` says whether the steps change the template, so that the pod has to be replaced."""
-    return Cause(code, topic, (row,), message, NOT_ETCD, steps, needs_restart=edits, proof=REPORTED)
+    return Cause(code, topic, (row,), message, NOT_ETCD, steps, needs_restart=edits)
 
 
 @of_pod
@@ -111,7 +110,6 @@ def _in_order(incident: Incident, rows: list[EndpointRow]) -> Cause:
         "The StatefulSet has podManagementPolicy OrderedReady.",
         (pod.manifest.recreate("set `podManagementPolicy: Parallel`", "podManagementPolicy=Parallel"),),
         is_warning=quorum_status(incident.state).has_quorum,
-        proof="the StatefulSet's policy and the readiness of its pods were read",
     )
 
 
