@@ -3,7 +3,7 @@ expected:
   first: critical forced-new-cluster confirmed
   members:
   - n3
-  manual: on n3, remove `force-new-cluster` from /etc/etcd/etcd.yaml; keep the data of the other nodes, and diagnose again
+  manual: on n3, remove `force-new-cluster` from /etc/etcd/etcd.yaml; keep the data of the other nodes, and add them as new members if this member has all writes
 
 incident: !incident.Incident
   state: !cluster.ClusterState

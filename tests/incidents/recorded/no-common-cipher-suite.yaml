@@ -5,7 +5,7 @@ expected:
   - n1
   - n2
   - n3
-  manual: on n1, n2, n3, check cipher-suites and tls-max-version in /etc/etcd/etcd.yaml; then run `etcdtui stop-all --waive=quorum-after-loss` and `etcdtui start-all`
+  manual: on n1, n2, n3, remove cipher-suites and tls-max-version from /etc/etcd/etcd.yaml, or use values that all members and their certificates support; then run `etcdtui stop-all --waive=quorum-after-loss` and `etcdtui start-all`
 
 incident: !incident.Incident
   state: !cluster.ClusterState

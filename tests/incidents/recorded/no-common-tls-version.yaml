@@ -3,7 +3,7 @@ expected:
   first: critical setting-breaks-member likely
   members:
   - n1
-  manual: on n1, check tls-min-version in /etc/etcd/etcd.yaml; then run `etcdtui stop-all --waive=quorum-after-loss` and `etcdtui start-all`
+  manual: on n1, remove tls-min-version from /etc/etcd/etcd.yaml, or use values that all members and their certificates support; then run `etcdtui stop-all --waive=quorum-after-loss` and `etcdtui start-all`
   others:
   - setting-breaks-member
   - member-down start-node https://192.0.2.13:2379

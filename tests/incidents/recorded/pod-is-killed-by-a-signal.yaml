@@ -3,7 +3,7 @@ expected:
   first: critical pod-container-fails likely
   members:
   - etcd-0
-  manual: look for a failed probe or hook in `kubectl --kubeconfig /srv/state/kubeconfig --context kube-lab -n etcdtui-4504e9 describe pod etcd-0`, and for an OOM kill or a restart in the logs of its node
+  manual: correct the probe or hook that fails in `kubectl --kubeconfig /srv/state/kubeconfig --context kube-lab -n etcdtui-4504e9 describe pod etcd-0`; if none does, raise its memory or repair its node
 
 incident: !incident.Incident
   state: !cluster.ClusterState

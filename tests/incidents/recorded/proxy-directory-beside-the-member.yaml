@@ -1,6 +1,6 @@
 about: the data directory of n2 also has a proxy directory
 expected:
-  first: critical data-dir-invalid confirmed
+  first: critical data-dir-invalid likely
   members:
   - n2
   manual: move the directory `proxy` out of its data directory; then run `etcdtui start n2`

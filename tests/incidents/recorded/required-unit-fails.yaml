@@ -3,7 +3,7 @@ expected:
   first: critical unit-fails confirmed
   members:
   - n1
-  manual: on n1, repair node-prepare.service (see `systemctl status node-prepare.service`), and run `systemctl start node-prepare.service`; then diagnose again
+  manual: on n1, repair node-prepare.service (see `systemctl status node-prepare.service`), and run `systemctl start node-prepare.service`; then start etcd on n1, if it still has its data
   others:
   - version-has-issues
 
