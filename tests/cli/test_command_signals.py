@@ -172,26 +172,30 @@ def test_closed_standard_streams_do_not_cause_a_crash(cli: Cli, closed: str) -> 
     assert "internal error" not in done.stderr
 
 
+def _has_recorded_outage(demo: Cli) -> bool:
+    return any(event["kind"] == "down" for event in demo.json("report", "demo", "-o", "json")["events"])
+
+
 @pytest.mark.slow
 def test_record_runs_until_sigterm_and_its_history_feeds_report(demo: Cli) -> None:
     with started(demo, "record", "demo") as process:
         until(process, "recording demo in ")
-        wait_until(lambda: "connected: " in demo("report", "demo").stdout, "the first poll is recorded", 60)
+        wait_until(lambda: "Watched from " in demo("report", "demo").stdout, "the first poll is recorded", 60)
         # Not `etcdtui stop`, because a planned stop is not recorded as an outage.
         os.kill(next(row["pid"] for row in demo.rows() if row["name"] == "n2"), signal.SIGKILL)
         # Wait, because on a busy machine a short outage can fall between two polls.
-        wait_until(lambda: "n2 down: " in demo("report", "demo").stdout, "the outage is recorded", 60)
+        wait_until(lambda: _has_recorded_outage(demo), "the outage is recorded", 60)
         assert demo("start", "n2", "demo", "-y").returncode == 0
         process.send_signal(signal.SIGTERM)
         code, out, err = ended(process)
     assert (code, err) == (0, ""), err
     assert out.startswith("recorded: ")
     assert (demo.root / "state/etcdtui/history/demo.sqlite").stat().st_size > 0
-    output = demo("report", "demo").stdout
-    section = output.partition("## Findings")[2].partition("## Timeline")
-    assert " | warning | members | n2 is down: " in section[0]
-    assert " | critical | n2 down: " in section[2]
-    assert demo.json("report", "demo", "--since", "1h", "-o", "json")["events"]
+    (row,) = (line for line in demo("report", "demo").stdout.splitlines() if "member n2 was out" in line)
+    assert " | etcd on n2 was not running" in row and row.endswith(" | start n2 |")
+    document = demo.json("report", "demo", "--since", "1h", "-o", "json")
+    assert any(finding["message"].startswith("n2 is down: ") for finding in document["findings"])
+    assert any(e["severity"] == "critical" and e["text"].startswith("n2 down: ") for e in document["events"])
     (demo.root / "state/etcdtui/history/demo.sqlite").write_text("damaged" * 1000)
     with started(demo, "record", "demo") as process:
         until(process, "no history is kept: ")

@@ -28,6 +28,7 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.location import Location
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import plural
+from etcdtui.model.timeline.past import Stored
 from etcdtui.model.views.charts import CHARTS, Values
 from etcdtui.runtime.monitoring.backoff import Backoff
 from etcdtui.runtime.worker import Worker
@@ -41,6 +42,8 @@ METRICS_SLOT_SECONDS = 5
 """Time resolution of the stored metrics in seconds."""
 MAX_QUEUED_WRITES = 100
 """Maximum number of queued writes. Further records are dropped."""
+_MAX_SILENCE = 2 * UNCHANGED_RECORD_INTERVAL
+"""Seconds without a stored state, beyond the time between two polls, after which nobody was watching."""
 _PRUNE_INTERVAL = 600.0
 """Interval in seconds between deletions of expired records."""
 
@@ -126,6 +129,7 @@ class History:
         self._work: queue.Queue[Callable[[], None] | None] = queue.Queue(MAX_QUEUED_WRITES)
         self._lock = threading.Lock()
         self._visible_state: Hashable = None
+        self._sizes: dict[int, int] = {}
         self._pruned_at = -math.inf
         self._db = _connect(file)
         self._inode = _inode_of(file)
@@ -210,13 +214,16 @@ class History:
         at = state.wall_time
         looks = _visible_state(state)
         last = self._one("SELECT max(at) FROM snapshots WHERE at <= ?", at)
-        changed = looks != self._visible_state
+        sizes = {status.member_id: status.db_size for status in state.answers}
+        has_shrunk = any(size < self._sizes.get(member, 0) for member, size in sizes.items())
+        changed = looks != self._visible_state or has_shrunk
         if changed or last is None or at - last >= UNCHANGED_RECORD_INTERVAL:
             data = zlib.compress(msgspec.json.encode(replace(state, history=(), location=Location())), 1)
             self._db.execute("INSERT OR IGNORE INTO snapshots VALUES (?, ?, ?)", (at, changed, data))
             # Update this only after the insert. If the database was busy, the next state must record the
             # change.
             self._visible_state = looks
+        self._sizes = sizes
         rows = [
             (int(at // METRICS_SLOT_SECONDS), row.key, *(chart.value(measures) for chart in CHARTS))
             for row in state.rows
@@ -262,13 +269,24 @@ class History:
             return state
         return None
 
-    def changes(self, since: float, until: float) -> Iterator[ClusterState]:
-        """Yield the first state in a time range, and each later one that differs from its predecessor."""
-        query = "SELECT data FROM snapshots WHERE at >= ? AND at <= ? AND (changed OR at = ?) ORDER BY at"
-        ((first,),) = self._read("SELECT min(at) FROM snapshots WHERE at >= ?", since)
-        rows = self._read(query, since, until, first)
-        decoded = (self._decoded(data, ClusterState) for (data,) in rows)
-        yield from (state for state in decoded if state is not None)
+    def changes(self, until: float) -> Iterator[Stored]:
+        """Yield the states that differ from their predecessor, and those beside a change or a break."""
+        times = self._read("SELECT at, changed FROM snapshots WHERE at <= ? ORDER BY at", until)
+        is_turn = [
+            changed or not n or at - times[n - 1][0] > _MAX_SILENCE for n, (at, changed) in enumerate(times)
+        ]
+
+        previous: Stored | None = None
+        for n, (at, _) in enumerate(times):
+            if n < len(times) - 1 and not any(is_turn[max(0, n - 1) : n + 2]):
+                continue
+            for (data,) in self._read("SELECT data FROM snapshots WHERE at = ?", at):
+                if (state := self._decoded(data, ClusterState)) is None:
+                    previous = None
+                    continue
+                is_unbroken = previous and (not is_turn[n] or _was_watching(previous.state, state))
+                previous = Stored(state, previous.watched_since if previous and is_unbroken else at)
+                yield previous
 
     def events(self, until: float, since: float = 0.0) -> tuple[Event, ...]:
         """Return the events in a time range, oldest first.
@@ -344,6 +362,25 @@ def decode[T](record: bytes, kind: type[T]) -> T:
     for settings in data["facts"]["settings"].values():
         settings["problems"] = [{"text": p} if isinstance(p, str) else p for p in settings["problems"]]
     return msgspec.json.decode(msgspec.json.encode(data), type=kind)
+
+
+def with_present(past: list[Stored], now: ClusterState) -> list[Stored]:
+    """Append a state that was just polled. A watcher whose next record is not due yet has not stopped."""
+    is_watched = past and now.wall_time - past[-1].state.wall_time <= UNCHANGED_RECORD_INTERVAL + now.refresh
+    is_unchanged = is_watched and _visible_state(now) == _visible_state(past[-1].state)
+    return [*past, Stored(now, past[-1].watched_since if is_unchanged else now.wall_time)]
+
+
+def _was_watching(before: ClusterState, state: ClusterState) -> bool:
+    """Return whether the session that has stored a state was polling since an earlier state."""
+    gap = state.wall_time - before.wall_time
+    if gap > _MAX_SILENCE + state.refresh:
+        return False
+
+    # The earlier state may be from another console. Then only the readings show how old this session is.
+    firsts = (row.reading.answering_since or row.reading.answered_at for row in state.rows)
+    age = state.taken_at - min(filter(None, firsts), default=state.taken_at)
+    return state.seq > before.seq or age >= gap
 
 
 def _visible_state(state: ClusterState) -> Hashable:

@@ -180,7 +180,7 @@ def test_history_of_a_real_cluster_is_read_back(tmp_path: Path, monkeypatch: pyt
             wait_until(lambda: history.moment(time.time()) is not None, "it was recorded")
             os.kill(cluster.procs[0].pid, signal.SIGKILL)
             wait_until(lambda: down(history.moment(time.time())) == 1, "its loss was recorded")
-            assert down(next(history.changes(0, time.time()))) == 0
+            assert down(next(history.changes(time.time())).state) == 0
 
 
 def test_events_before_the_recording_began_are_recorded(tmp_path):
