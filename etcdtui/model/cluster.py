@@ -567,6 +567,8 @@ class ClusterState:
     revision_gaps: tuple[RevisionGap, ...] = ()
     refused_remedies: frozenset[str] = frozenset()
     """`Remedy.key` of the remedies that the planner refuses now. Only a console asks the planner."""
+    start_obstacles: Mapping[str, str] = field(default_factory=dict)
+    """By row key, the planner's reason against a start, with the way out."""
     as_planned: bool = False
     """Whether a running plan stops, starts or adds members, and no other member has failed."""
     data_loss: DataLoss | None = None

@@ -20,7 +20,7 @@ _REPAIRS = {
     Absence.BLOCKED: "repair and start {}",
     Absence.SILENT: "start or repair {}",
     Absence.UNREACHABLE: "bring {} back",
-    Absence.UNREAD: "check etcd on {}",
+    Absence.UNREAD: "start or repair {}",
     Absence.NEVER_STARTED: "start etcd for {}",
     Absence.NO_DATA: "put the data of {} back",
 }
@@ -62,7 +62,7 @@ def to_regain_quorum(state: ClusterState, missing: Sequence[Missing]) -> NextSte
     needed = len(away) - tolerated
     if needed <= 0:
         # Enough voters run, so they must be cut off from each other.
-        return NextStep(lossless=("check the network and the firewalls between the peer URLs",))
+        return NextStep(lossless=("repair the network and the firewalls between the peer URLs",))
 
     gone = _rows(away, Absence.NO_DATA, Absence.NEVER_STARTED)
     doubtful = _rows(away, Absence.UNREACHABLE, Absence.UNREAD)

@@ -1,15 +1,29 @@
 """Renders recordings as `diagnose` prints them in a terminal of 80x24."""
 
+import re
+
 from etcdtui.cli.output.diagnosis import Diagnosis, summarize
 from etcdtui.cli.output.diagnosis_page import diagnosis_page
 from etcdtui.model.clues.ranking import clues_of
-from etcdtui.model.health import HealthReport
+from etcdtui.model.health import HealthReport, Manual, Step
 from tests.incidents.replay import FOLDER, Recording, replay
 
 GOLDEN = FOLDER.with_name("golden")
 """Has NAME.txt for some recordings. To add one, create an empty file, and run this module."""
 SIZE = (80, 24)
 TARGET = ["prod"]
+_LOOK = re.compile(r"(then )?(check|read|look|see|find out|investigate|diagnose)\b|\S+ is not possible: ")
+
+
+def only_looks(steps: Manual) -> bool:
+    """Return whether no step changes anything."""
+
+    def text(step: Step) -> str:
+        return step if isinstance(step, str) else step.text
+
+    # The start after a look would meet the same fault.
+    repairs = [*steps[:1], *(step for step in steps[1:] if not text(step).startswith("then "))]
+    return all(not text(step) or _LOOK.match(text(step)) for step in repairs)
 
 
 def report_of(recording: Recording) -> HealthReport:

@@ -15,7 +15,7 @@ from etcdtui.ops.command_lines import remedy_line
 from etcdtui.ui.rendering.finding_lines import summary_lines
 from etcdtui.ui.rendering.spans import folded
 from tests.incidents.replay import FOLDER, Recording
-from tests.incidents.screens import GOLDEN, SIZE, TARGET, diagnosis_of, golden_text
+from tests.incidents.screens import GOLDEN, SIZE, TARGET, diagnosis_of, golden_text, only_looks
 
 INCIDENTS = [file for file in sorted(FOLDER.glob("*.yaml")) if not file.name.startswith("healthy-")]
 
@@ -57,6 +57,12 @@ def check_console(result: Diagnosis) -> None:
     assert sum(len(folded(line, 75)) for line in lines) <= 17
 
 
+def check_steps(result: Diagnosis) -> None:
+    overview = overview_of(result.findings)
+    for group in (*overview.causes, *overview.risks, *overview.advice):
+        assert group.fixes() or not only_looks(group.steps()), group.first.message
+
+
 def check_verbose(result: Diagnosis) -> None:
     text = unwrapped(*diagnosis_page(result, TARGET, SIZE, verbose=True).lines)
     for finding in result.findings:
@@ -71,6 +77,7 @@ def test_incident_fits_one_screen_and_repeats_no_fix(file: Path) -> None:
     result = diagnosis_of(Recording.read(file))
     check_terminal(result)
     check_console(result)
+    check_steps(result)
     check_verbose(result)
 
 

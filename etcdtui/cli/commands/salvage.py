@@ -70,7 +70,8 @@ def _write_snapshot(args: argparse.Namespace) -> int:
         rescued = salvage_file.salvage_files(source, work / "rescued.db", wal_dir)
         if not args.dry_run:
             if rescued.lost_authentication and Risk.OPEN_ACCESS not in (args.waive or ()):
-                raise GuardRefused(salvage_file.OPENED, f"to write it anyway, add --waive {Risk.OPEN_ACCESS}")
+                hint = f"to write it anyway, add --waive {Risk.OPEN_ACCESS}"
+                raise GuardRefused(salvage_file.opened(None), hint)
             salvage_file.save_snapshot(work / "rescued.db", path)
     lines = [
         _line(note) for note in (*salvage_file.describe(rescued), *salvage_file.compare_with_backup(rescued))

@@ -34,6 +34,7 @@ from etcdtui.model.findings.fates import polled_outcomes, set_aside
 from etcdtui.model.findings.folding import claims_of, fold
 from etcdtui.model.findings.rules import Poll, Trait, checks_with, detectors, has_trait
 from etcdtui.model.findings.safe_advice import withhold_unsafe
+from etcdtui.model.findings.steps import with_step
 from etcdtui.model.health import Finding
 from etcdtui.model.state.availability import Absence
 from etcdtui.model.state.events import Severity
@@ -55,8 +56,8 @@ def findings(state: ClusterState) -> tuple[Finding, ...]:
 
 
 def combine(state: ClusterState, results: Iterable[Finding]) -> tuple[Finding, ...]:
-    """Relate findings to each other, and withhold the remedies that could destroy data."""
-    distinct = tuple(dict.fromkeys(_without_planned(state, results)))
+    """Give findings their steps, relate them, and withhold the remedies that could destroy data."""
+    distinct = tuple(dict.fromkeys(map(with_step, _without_planned(state, results))))
     linked = fold(state, distinct, claims_of(distinct))
     safe = withhold_unsafe(state, _without_futile_starts(state, linked))
     return set_aside(safe, polled_outcomes(state))

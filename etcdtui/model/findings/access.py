@@ -17,11 +17,6 @@ from etcdtui.model.state.events import Severity
 from etcdtui.model.text import name_list
 from etcdtui.model.verdict import judge
 
-_REMEDY = (
-    "let only the members and their clients reach the ports, or restore a snapshot into a new cluster "
-    "with `tls: generated`"
-)
-
 
 class Port(StrEnum):
     CLIENT = "client"
@@ -71,4 +66,4 @@ def open_ports(state: ClusterState) -> Iterator[Finding]:
     else:
         return
     text = f"anyone who can reach {name_list(members)} {harm}"
-    yield problem(Severity.ADVICE, Code.OPEN_TO_NETWORK, text, manual=_REMEDY)
+    yield problem(Severity.ADVICE, Code.OPEN_TO_NETWORK, text)

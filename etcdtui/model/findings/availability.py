@@ -9,6 +9,7 @@ from etcdtui.model.findings.base import critical, names, not_checked, observing,
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.metrics import peers_see
 from etcdtui.model.findings.rules import Trait, has_trait, ranked
+from etcdtui.model.findings.steps import with_step
 from etcdtui.model.health import Finding, HealthReport, Remedy
 from etcdtui.model.next_step import Missing, to_regain_member, to_use_nodes, to_use_unreachable_node
 from etcdtui.model.state.advertised import advertises_loopback, peer_hosts
@@ -46,12 +47,11 @@ def leader(state: ClusterState) -> Iterator[Finding]:
     leaderless = [row for row, status in voters if not status.leader]
     leaderships = {(status.leader, status.raft_term) for _, status in voters}
     named = [name for row, status in voters for name in (row.name, state.label(status.leader))]
-    check_network = "check the network and the firewalls between the peer URLs"
     if len(leaderless) == len(voters):
         text = "no leader is known to the responding voters"
         status = quorum_status(state)
         if status.known and len(voters) >= status.quorum:
-            text = f"{len(voters)} voters respond, but have no leader: check the links between them"
+            text = f"{len(voters)} voters respond, but have no leader"
         follows = "" if status.known and len(voters) >= status.quorum else "quorum"
         yield critical(Code.NO_LEADER, text, follows=follows)
     elif len(claimants) > 1:
@@ -59,11 +59,11 @@ def leader(state: ClusterState) -> Iterator[Finding]:
         yield critical(Code.SEVERAL_LEADERS, text, about=claimants)
     elif leaderless:
         text = f"{names(leaderless)} cut off from the leader: {sanitize(views(state), 200)}"
-        yield critical(Code.CUT_OFF_FROM_LEADER, text, about=named, manual=check_network)
+        yield critical(Code.CUT_OFF_FROM_LEADER, text, about=named)
     elif len({leader_id for leader_id, _ in leaderships}) > 1:
         claims = ", ".join(f"{names([row])} says {_label(state, s.leader)}" for row, s in voters)
         text = f"the voters disagree about the leader: {claims}"
-        yield critical(Code.LEADERS_DIFFER, text, about=named, manual=check_network)
+        yield critical(Code.LEADERS_DIFFER, text, about=named)
     elif len(leaderships) > 1:
         terms = ", ".join(str(term) for term in sorted({term for _, term in leaderships}))
         text = f"the voters agree on the leader but have different raft terms: {terms}"
@@ -187,7 +187,7 @@ def members(state: ClusterState) -> Iterator[Finding]:
         elif row.reading.route is Route.HIDDEN:
             if peers_see(state, row) is False:
                 text = f"{names([row])} is down: its peers are not connected to it"
-                results.append(warning(Code.MEMBER_DOWN, text, row=row, manual=_regain(row)))
+                results.append(warning(Code.MEMBER_DOWN, text, row=row, manual=_regain(state, row)))
             else:
                 hidden.append(row)
         elif row.is_pending and not (state.timed_out and not state.answers):
@@ -254,7 +254,7 @@ def _not_responding(state: ClusterState, row: EndpointRow) -> Finding:
         return problem(
             severity, Code.MEMBER_UNREACHABLE, f"{name} is unreachable from here: {reason}", row=row,
             note=_LISTED_BY_PEERS,
-            manual="check that etcd runs and is not frozen, then the route and the firewall to "
+            manual="start or resume its etcd; if it runs, repair the route or the firewall to "
             f"{sanitize(row.endpoint, 120)}",
         )  # fmt: skip
     detail = sanitize(node.detail, 200) if node and node.detail != node.run_state else ""
@@ -280,14 +280,16 @@ def _not_responding(state: ClusterState, row: EndpointRow) -> Finding:
     if row.state is State.UNKNOWN:
         text = f"the status of {text}"
         note = note or ("" if cause else "etcdtui could not poll it. It may still serve other clients.")
-    manual = _regain(row) if row.state is State.DOWN else ()
+    manual = _regain(state, row) if row.state is State.DOWN else ()
+    if row.state is State.UNKNOWN:
+        manual = ("repair the route, the login or the TLS settings; if it is only slow, raise --timeout",)
     if row.routine_text:
         text = f"{name} is {row.routine_text}"
     if row.routine_text and candidates:
         cause = "etcdtui has stopped it."
     elif row.routine_text:
         cause = "Its pod was just created."
-        manual = ("wait a minute, and check again",)
+        manual = ("wait a minute for it to start",)
     code = Code.MEMBER_NOT_PERMITTED if row.state is State.NOT_PERMITTED else Code.MEMBER_DOWN
     finding = problem(severity, code, text, *candidates, row=row, cause=cause, note=note, manual=manual)
     has_ended = bool(candidates) and row.state is State.DOWN
@@ -313,7 +315,7 @@ def _cannot_be_started(
         repair = f"repair the path from here to {name}"
         return report(Code.MEMBER_UNREACHABLE, text, note=note, manual=repair)
     if verdict.serves and peers_see(state, row):
-        repair = f"check that the machine is on, or bring it back; if it is on, repair the path to {name}"
+        repair = f"bring its machine back; if it is on, repair the path to {name}"
         return report(Code.MEMBER_UNREACHABLE, text, note=_LISTED_BY_PEERS, manual=repair)
     cause = "Its machine is off, or cut off from here."
     return report(Code.MEMBER_DOWN, text, cause=cause, manual=manual)
@@ -327,8 +329,7 @@ def slow_member(row: EndpointRow, timeout: float, severity: Severity = Severity.
         f"{names([row])} is slow, not down: it serves clients, but did not respond within {timeout:g} s",
         row=row,
         cause="It is overloaded, or short of CPU time.",
-        note="A restart moves its load to the other members.",
-        manual="check the load of its clients and of its host; raise --timeout to keep watching it",
+        note="A restart moves its load to the other members. Raise --timeout to keep watching it.",
     )  # fmt: skip
 
 
@@ -345,20 +346,22 @@ def with_slow_members(
             )
             finding = slow_member(row, timeout)
             cause = next(roots, "")
-            slow.append(finding.caused_by(cause) if cause else finding)
+            slow.append(finding.caused_by(cause) if cause else with_step(finding))
     return (*findings, *slow)
 
 
-def _regain(row: EndpointRow) -> tuple[str, ...]:
+def _regain(state: ClusterState, row: EndpointRow) -> tuple[str, ...]:
     """Return the manual steps for a member that is down. Those that lose nothing come first."""
     name = names([row])
+    if obstacle := state.start_obstacles.get(row.key):
+        return (obstacle,)
     if row.node is not None and row.node.describe_command:
-        return (f"run `{sanitize(row.node.describe_command)}`, and read the log of {name}",)
+        return (f"remove the obstacle that `{sanitize(row.node.describe_command)}` or the pod's log shows",)
     if row.node is not None and row.node.run_state.has_ended:
         # Its machine answers, so the member is not gone.
-        return (f"read the log of {name}, and start its etcd",)
+        return (f"if {name} still has its data, start its etcd",)
     if row.node is not None and row.node.run_state.has_process:
-        return (f"check the etcd process and the log of {name}",)
+        return (f"repair the error in the log of {name}, or the route to it; if its etcd hangs, restart it",)
     start = f"start etcd on {name}, or bring its machine or its network back"
     if row.member is None:
         return (start,)
@@ -451,7 +454,6 @@ def advertised(state: ClusterState) -> Iterator[Finding]:
     yield warning(
         Code.LOOPBACK_ADVERTISED,
         f"{labels} run on different machines and advertise {urls}, so clients connect to themselves",
-        manual="set --advertise-client-urls to an address that other machines can reach",
         about=(member.label for member in affected),
         terms=("advertise-client-urls", urls),
     )

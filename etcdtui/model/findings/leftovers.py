@@ -12,7 +12,6 @@ from etcdtui.model.kubernetes.statefulset import StatefulSet
 from etcdtui.model.state.events import Severity
 from etcdtui.suggestions import Command
 
-_LIST = run("see", Command("cleanup"))
 LIST_ARCHIVES = run("look for old archives of etcdtui with", Command("cleanup"))
 """The last step for a full disk."""
 
@@ -38,9 +37,9 @@ def fences(state: ClusterState) -> Iterator[Finding]:
         text = f"{names([row])} cannot start: etcdtui has fenced its empty data directory"
         if row.member is None:
             # After a recovery, this is the normal state of the other hosts.
-            yield problem(Severity.ADVICE, Code.FENCE_LEFT, text, Remedy("add-member"), row=row, manual=_LIST)
+            yield problem(Severity.ADVICE, Code.FENCE_LEFT, text, Remedy("add-member"), row=row)
         else:
-            yield warning(Code.FENCE_LEFT, text, Remedy("replace-member", row.key), row=row, manual=_LIST)
+            yield warning(Code.FENCE_LEFT, text, Remedy("replace-member", row.key), row=row)
 
 
 def in_statefulset(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]:
@@ -49,7 +48,7 @@ def in_statefulset(workload: StatefulSet, state: ClusterState) -> Iterator[Findi
 
     if workload.has_gate:
         text = f"StatefulSet {workload.name} still has the scheduling gate etcdtui/hold: no new pod can start"
-        yield warning(Code.GATE_LEFT, text, _removal(kinds.GATE), manual=_LIST)
+        yield warning(Code.GATE_LEFT, text, _removal(kinds.GATE))
 
     if workload.is_rollout_suspended:
         text = (
@@ -57,4 +56,4 @@ def in_statefulset(workload: StatefulSet, state: ClusterState) -> Iterator[Findi
             "`kubectl rollout restart` and `helm upgrade` replace no pod"
         )
         remedies = (_removal(kinds.STRATEGY), Remedy("rolling-restart"))
-        yield warning(Code.STRATEGY_LEFT, text, *remedies, manual=_LIST)
+        yield warning(Code.STRATEGY_LEFT, text, *remedies)

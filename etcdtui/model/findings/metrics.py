@@ -7,7 +7,7 @@ import math
 from collections.abc import Iterator, Sequence
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.findings.base import critical, names, not_checked, observing, ok, on_node, warning
+from etcdtui.model.findings.base import critical, names, not_checked, observing, ok, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.requests import judge_requests, merge_members
 from etcdtui.model.health import Finding, Remedy
@@ -43,6 +43,8 @@ PEER_TIMEOUT = 7.0
 QUOTA_HORIZON = 4 * 3600.0
 """Warn if the quota will be reached within this many seconds."""
 SPEED_UP_DISK = "stop other workloads on its data disk, or move its data to a faster disk"
+Clock = tuple[float, float]
+"""The least and the most that a member's clock can be ahead of ours."""
 
 
 def _of_members(state: ClusterState, measured: Sequence[tuple[EndpointRow, Measures]]) -> Iterator[Finding]:
@@ -125,7 +127,7 @@ def _disk(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Findin
         if within is not None and slow >= MIN_SLOW_WRITES and slow * 100 >= total:
             report = critical if within > CRITICAL_LATENCY else warning
             text = f"{_name(row)} has a slow disk: {slow} of {total} {what} took over {limit:g} s"
-            yield report(Code.SLOW_DISK, text, about=[row], manual=on_node(row.name, SPEED_UP_DISK))
+            yield report(Code.SLOW_DISK, text, about=[row])
 
 
 def _up_for(state: ClusterState, row: EndpointRow) -> float:
@@ -134,18 +136,41 @@ def _up_for(state: ClusterState, row: EndpointRow) -> float:
     return 0.0 if since is None or not row.reading.answered else state.taken_at - since
 
 
+def _gap(clock: Clock, other: Clock) -> float:
+    """Return the smallest difference that two measurements prove."""
+    return max(0.0, clock[0] - other[1], other[0] - clock[1])
+
+
+def odd_clocks(
+    clocks: Sequence[tuple[EndpointRow, Clock]], limit: float
+) -> Iterator[tuple[EndpointRow, str]]:
+    """Yield and describe the members whose clock is far from the majority. This machine has a vote too."""
+    voters = [(0.0, 0.0), *(clock for _, clock in clocks)]
+    majority = [
+        (row, clock)
+        for row, clock in clocks
+        if 2 * sum(_gap(clock, other) <= limit for other in voters) > len(voters)
+    ]
+    for row, clock in clocks:
+        if (gap := min((_gap(clock, other) for _, other in majority), default=0.0)) > limit:
+            direction = "ahead of" if clock > majority[0][1] else "behind"
+            others = names(other for other, _ in majority)
+            yield row, f"the clock of {_name(row)} is {duration(gap)} {direction} the time on {others}"
+
+
 def _clocks(measured: Sequence[tuple[EndpointRow, Measures]]) -> Iterator[Finding]:
-    """Report the smallest clock difference that the measurements prove."""
-    known = [(*stats.clock, row) for row, stats in measured if stats.clock is not None]
-    if not known:
+    """Report the members whose clock is wrong. Without a majority, report the two that differ most."""
+    clocks = [(row, stats.clock) for row, stats in measured if stats.clock is not None]
+    odd = [warning(Code.CLOCK_SKEW, text, about=[row]) for row, text in odd_clocks(clocks, MAX_CLOCK_DRIFT)]
+    yield from odd
+    if odd or not clocks:
         return
-    fast = max(known, key=lambda clock: clock[0])
-    slow = min(known, key=lambda clock: clock[1])
-    if (difference := fast[0] - slow[1]) > MAX_CLOCK_DRIFT:
-        text = (
-            f"the clock of {_name(fast[2])} is {duration(difference)} ahead of the clock of {_name(slow[2])}"
-        )
-        yield warning(Code.CLOCK_SKEW, text, about=(fast[2], slow[2]))
+
+    fast, ahead = max(clocks, key=lambda entry: entry[1][0])
+    slow, behind = min(clocks, key=lambda entry: entry[1][1])
+    if (gap := _gap(ahead, behind)) > MAX_CLOCK_DRIFT:
+        text = f"the clock of {_name(fast)} is {duration(gap)} ahead of the clock of {_name(slow)}"
+        yield warning(Code.CLOCK_SKEW, text, about=[row for row, _ in clocks])
 
 
 def _memory(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
@@ -196,7 +221,7 @@ def _links(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[F
             )
         else:
             text = f"{_name(row)} is not connected to {_name(other)}, though both respond"
-            steps = [f"check the route from {_name(row)} to {urls}"]
+            steps = [f"repair the route or the firewall from {_name(row)} to {urls}"]
             if row.key in (other_peers or ()):
                 # After a late error of a message, etcd can keep a peer marked as inactive although it works.
                 steps.append(f"if the route works, restart {_name(row)}")
@@ -288,8 +313,7 @@ def _watchers(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Fi
     count = stats.slow_watchers if (stats.slow_watchers or 0) >= SLOW_WATCHERS else stats.lagging_watchers
     if count:
         text = f"{_name(row)}: {count_are(round(count), 'watcher')} behind: their clients read too slowly"
-        manual = "restart the client that has stopped reading its watch, or let it watch fewer keys"
-        yield warning(Code.WATCHERS_BEHIND, text, about=[row], manual=manual)
+        yield warning(Code.WATCHERS_BEHIND, text, about=[row])
 
 
 def _name(row: EndpointRow) -> str:

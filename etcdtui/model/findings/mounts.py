@@ -19,10 +19,7 @@ from etcdtui.model.waivers import WAIVE_OUTAGE
 from etcdtui.suggestions import Command
 
 CHECK = "mounts"
-_KEEP = (
-    "The data is probably intact on that disk. If the disk is gone for good, mount a new one there or remove "
-    "the entry, then diagnose again."
-)
+_KEEP = "If the disk is gone for good, mount a new one there or remove the entry, and replace the member."
 START_ALL = run("then run", Command("start-all"), otherwise="then start etcd")
 
 

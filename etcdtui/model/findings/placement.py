@@ -10,6 +10,10 @@ from etcdtui.model.state.advertised import is_loopback, peer_hosts
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.text import plural, sanitize
 
+_SPREAD_PODS = (
+    "give the pods a required podAntiAffinity on kubernetes.io/hostname, then replace one member at a time"
+)
+
 
 def voters_by_machine(state: ClusterState) -> dict[str, list[EndpointRow]]:
     """Group the voters whose machine is known. Without nodes, the host of the peer URL stands for it."""
@@ -38,10 +42,7 @@ def placement(state: ClusterState, spare_machines: Collection[str] = ()) -> Iter
             yield warning(
                 Code.VOTERS_SHARE_MACHINE,
                 f"{names(rows)} run on {sanitize(machine, 100)}: if it fails, the cluster loses quorum",
-                manual="give the pods a required podAntiAffinity on kubernetes.io/hostname, then replace one "
-                "member at a time"
-                if is_pod
-                else "add a member on another machine, then remove one of these; use at least three machines",
+                manual=_SPREAD_PODS if is_pod else (),
             )
 
 
@@ -54,7 +55,6 @@ def voter_count(state: ClusterState) -> Iterator[Finding]:
         yield warning(
             Code.EVEN_VOTERS,
             f"{voters} voters tolerate no more failures than {voters - 1}",
-            manual="add or remove one voter",
             follows="" if all(member.started or member.is_learner for member in state.members) else "members",
         )
     else:

@@ -19,19 +19,19 @@ _Condition = Callable[[ClusterState, Sequence[EndpointRow]], str]
 
 def _disks_are_mounted(state: ClusterState, rows: Sequence[EndpointRow]) -> str:
     unmounted = [row for row in rows if mounts.missing_on(state, row)]
-    return f"mount the data disk of {names(unmounted)}, then diagnose again" if unmounted else ""
+    return f"mount the data disk of {names(unmounted)}, and start it with that data" if unmounted else ""
 
 
 def _disks_were_read(state: ClusterState, rows: Sequence[EndpointRow]) -> str:
-    return _check_first([row for row in rows if mounts.read_error(state, row)])
+    return _bring_back([row for row in rows if mounts.read_error(state, row)])
 
 
 def _hosts_were_reached(_state: ClusterState, rows: Sequence[EndpointRow]) -> str:
-    return _check_first([row for row in rows if row.node and row.node.run_state is RunState.UNKNOWN])
+    return _bring_back([row for row in rows if row.node and row.node.run_state is RunState.UNKNOWN])
 
 
-def _check_first(rows: Sequence[EndpointRow]) -> str:
-    text = f"check the host and the data disk of {names(rows)}, whose data may be intact; then diagnose again"
+def _bring_back(rows: Sequence[EndpointRow]) -> str:
+    text = f"bring back the host and the data disk of {names(rows)}, whose data may be intact"
     return text if rows else ""
 
 
@@ -45,7 +45,7 @@ def _others_have_a_copy(state: ClusterState, rows: Sequence[EndpointRow]) -> str
     if all(voter in rows for voter in voters):
         return f"{keep}: no other member is known to have a copy. Salvage it, or restore a snapshot"
     if not quorum_status(state).has_quorum:
-        return f"{keep}, which may be the only copy, until the cluster has a quorum; then diagnose again"
+        return f"{keep}, which may be the only copy; bring back the quorum, and only then replace the member"
     return ""
 
 

@@ -10,7 +10,6 @@ from etcdtui.model.observed.facts import COMPARED_SETTINGS
 
 _STEP_DOWN_MARGIN = 0.5
 """Seconds added to the two election timeouts that a cut-off leader needs to step down."""
-_CHECK_DISK = "check its disk with `dmesg` and `iostat -x`"
 
 
 @observing
@@ -18,17 +17,14 @@ def hanging(row: EndpointRow, log: Iterable[str], metrics: bytes, timed_out: boo
     """Explain why a member does not answer. `timed_out` is about a status request after its metrics came."""
     name = names([row])
     if any("too many open files" in line for line in log):
-        manual = "stop the client that leaks connections, or raise the limit (LimitNOFILE)"
-        yield critical(
-            Code.OPEN_FILES_EXHAUSTED, f"{name} has no file descriptors left", row=row, manual=manual
-        )
+        yield critical(Code.OPEN_FILES_EXHAUSTED, f"{name} has no file descriptors left", row=row)
     elif b"\netcd_disk_defrag_inflight 1" in metrics:
         text = f"{name} is being defragmented"
         cause = "A member answers no requests during defragmentation."
-        yield critical(Code.DEFRAGMENTING, text, row=row, cause=cause, manual="wait; do not restart it")
+        yield critical(Code.DEFRAGMENTING, text, row=row, cause=cause)
     elif timed_out:
         text = f"{name} is stuck: it serves its metrics, but status requests time out"
-        yield critical(Code.STATUS_TIMEOUT, text, row=row, manual=_CHECK_DISK)
+        yield critical(Code.STATUS_TIMEOUT, text, row=row)
 
 
 def step_down_time(state: ClusterState, row: EndpointRow) -> float:
@@ -46,6 +42,6 @@ def stale_term(
     terms = f"it stays in raft term {before.raft_term}, while the quorum is in term {term}"
     if after is None:
         text = f"{names([row])} is stuck, or was cut off less than {wait:g} s ago: {terms}"
-        yield warning(Code.STALE_RAFT_TERM, text, row=row, manual=f"if this stays, {_CHECK_DISK}")
+        yield warning(Code.STALE_RAFT_TERM, text, row=row, manual="if this stays, repair its disk or network")
     elif (after.raft_term, after.leader) == (before.raft_term, before.leader):
-        yield critical(Code.STALE_RAFT_TERM, f"{names([row])} is stuck: {terms}", row=row, manual=_CHECK_DISK)
+        yield critical(Code.STALE_RAFT_TERM, f"{names([row])} is stuck: {terms}", row=row)

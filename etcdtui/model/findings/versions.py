@@ -34,8 +34,7 @@ def versions(state: ClusterState) -> Iterator[Finding]:
     downgrade = downgrade_target(state)
     if oldest[0] != newest[0] or newest[1] - oldest[1] > 1:
         text = f"members are more than one minor version apart: {listed}"
-        manual = "upgrade the oldest members, one minor version at a time"
-        yield critical(Code.VERSIONS_TOO_FAR_APART, text, about=rows, manual=manual)
+        yield critical(Code.VERSIONS_TOO_FAR_APART, text, about=rows)
     elif oldest != newest and downgrade:
         yield warning(Code.VERSIONS_DIFFER, f"members run different versions: {listed}", about=rows)
     elif oldest != newest:
@@ -47,8 +46,7 @@ def versions(state: ClusterState) -> Iterator[Finding]:
         yield ok("version skew", f"all responding members run {newest}")
     if downgrade:
         text = f"a downgrade to {sanitize(downgrade, 20)} is enabled and not finished"
-        manual = "finish it, or cancel it: etcdctl downgrade cancel"
-        yield warning(Code.DOWNGRADE_UNFINISHED, text, Remedy("downgrade"), manual=manual)
+        yield warning(Code.DOWNGRADE_UNFINISHED, text, Remedy("downgrade"))
     yield from _known_issues(rows_by_version)
 
 

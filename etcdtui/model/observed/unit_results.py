@@ -48,7 +48,7 @@ _IN_START = ("SubState=start", r"TimeoutStartUSec=\d.*")
 _WATCHED = ("SubState=running", "WatchdogUSec=[1-9].*")
 AT_START = "Phase=start"
 _COMMAND = "repair what that command needs, or correct {directive} in {file}"
-_GUARD = "find out why it is not met, because it may protect the data; correct {file} only if it is outdated"
+_GUARD = "meet that condition, which may protect the data; correct {file} only if it is outdated"
 _BEFORE_ETCD = "systemd fails before it runs etcd, so replacing the member does not help."
 
 UNIT_RESULTS = {
@@ -145,8 +145,8 @@ UNIT_RESULTS = {
         "exit-code", _BEFORE_ETCD, "{repair}, or correct {directive} in {file}",
         given=("Failed=setup",)),
     "start command": UnitResult(
-        "exit-code", "etcdtui has found no error of etcd in its log.",
-        "read the log, and check ExecStart in `systemctl cat {unit}`", "", Mark.YIELDS | Mark.LIKELY,
+        "exit-code", "",
+        "correct ExecStart (`systemctl cat {unit}`) or the logged error", "", Mark.YIELDS | Mark.LIKELY,
         given=("Failed=ExecStart",)),
     "exit after a signal": UnitResult("exit-code"),
     "forbidden system call": UnitResult(
@@ -155,7 +155,7 @@ UNIT_RESULTS = {
         logged=r"status=\d+/SYS", given=("SystemCallFilter=(?!~$).+",)),
     "signal": UnitResult(
         "signal core-dump", "The signal comes from the kernel or another process, not from systemd.",
-        "look for its source in `dmesg -T` and in the whole journal", "",
+        "stop its source, which `dmesg -T` or the whole journal shows", "",
         Mark.YIELDS | Mark.REPEATED | Mark.LIKELY),
     "out of memory": UnitResult(
         "oom-kill", "The unit or the host needs more memory. The killed process need not be etcd.",
@@ -163,7 +163,8 @@ UNIT_RESULTS = {
         Mark.KILLS | Mark.MAY_START),
     "start limit": UnitResult(
         "start-limit-hit", "systemd refuses further starts for a while, also manual ones.",
-        "find out what starts the unit so often", "StartLimitBurst StartLimitIntervalSec", Mark.YIELDS),
+        "stop the timer or script that starts the unit so often",
+        "StartLimitBurst StartLimitIntervalSec", Mark.YIELDS),
     "etcd in the background": UnitResult(
         "success", "The start command exits at once, and systemd then stops all its processes.",
         "set Type=forking in {file}, or Type=simple with etcd in the foreground", "Type ExecStart",

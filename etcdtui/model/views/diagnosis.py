@@ -7,6 +7,7 @@ from typing import NamedTuple
 from etcdtui.model.clues.clue import Clue, ClueKind
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import Trait, advice, has_trait, ranked, unchecked
+from etcdtui.model.findings.steps import has_general_step
 from etcdtui.model.health import Finding, Instruction, Manual, Step
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import QUOTED, name_list, plural, sanitize
@@ -99,9 +100,11 @@ class Overview(NamedTuple):
         """Return the most urgent cause that has a fix. Advice is never the next step.
 
         Nor is a problem that explains no failure, unless it comes first because another fix waits for it.
+        The general step for a symptom gives way to the fix of any other cause.
         """
         causes = (group for group in self.causes if group is self.causes[0] or not group.first.is_aside)
-        return next((group for group in causes if group.has_fix), None)
+        fixable = (group for group in causes if group.has_fix)
+        return min(fixable, key=lambda group: _is_vague(group.first), default=None)
 
     def useful_clues(self, clues: Sequence[Clue]) -> list[Clue]:
         """Return the evidence that may add something. It only repeats a cause that is already confirmed."""
@@ -232,6 +235,11 @@ def _manual(finding: Finding) -> Manual:
     if finding.remedy:
         return ()
     return finding.manual or finding.refusals[:1]
+
+
+def _is_vague(finding: Finding) -> bool:
+    is_symptom = has_trait(finding, Trait.OUTAGE | Trait.SYMPTOM)
+    return is_symptom and not finding.remedy and has_general_step(finding)
 
 
 def _is_standing_risk(finding: Finding) -> bool:

@@ -56,6 +56,8 @@ SEARCHED_LINES = 50_000
 """The number of log lines in which the last good start of a failing member is searched."""
 RESTARTED_LINES = 10_000
 """The same for the previous start of a member that serves, and has started within a day."""
+STOPPED_TIMEOUT = 4 * TIMEOUT
+"""Seconds for a node whose etcd does not run. Its fix depends on these reads, which a busy host delays."""
 _NO_ACCESS = "probes need access to the nodes: connect with --this-host, --ssh or --context"
 _HTTP_READ = b'{"key": "aGVhbHRo", "serializable": true, "count_only": true}'
 """Counts the key ``health``, which needs no quorum."""
@@ -72,10 +74,9 @@ def collect(session: OpenCluster, state: ClusterState, facts: ClusterFacts) -> E
         run_all((partial(_attempt, task) for task in tasks), "evidence", state.scaled(TIMEOUT))
 
     urls = _urls(state, state.members)
-    tasks = [
-        task for node in nodes for task in (partial(node.inspect, urls), node.read_log, node.ask_directly)
-    ]
-    run([*tasks, partial(_read_pods, session, nodes)])
+    read_pods = partial(run, [partial(_read_pods, session, nodes)])
+    reads = [read_pods, *(partial(node.read, urls) for node in nodes)]
+    run_all(reads, "evidence", state.scaled(STOPPED_TIMEOUT))
     probes = [probe for node in nodes for probe in node.evidence.probes.values()]
     # If no client port answers, only the peer ports know the member list.
     members = state.members or max((probe.members for probe in probes), key=len, default=())
@@ -140,6 +141,7 @@ class _Node:
         self._settings = facts.settings.get(row.name, _UNKNOWN_SETTINGS)
         self._all_settings = facts.settings
         self._access: NodeAccess | None = None
+        self._timeout = state.scaled(TIMEOUT if is_running(row) else STOPPED_TIMEOUT)
         self._zone = "Z"
         self._whole_log: Sequence[str] = ()
         self.evidence = NodeEvidence(unchecked=_NO_ACCESS)
@@ -166,6 +168,10 @@ class _Node:
             raise
         del unread[check]
 
+    def read(self, urls: Mapping[str, bool]) -> None:
+        tasks = partial(self.inspect, urls), self.read_log, self.ask_directly
+        run_all((partial(_attempt, task) for task in tasks), "evidence", self._timeout)
+
     def inspect(self, urls: Mapping[str, bool]) -> None:
         node = self.row.node
         provider = self._session.provider
@@ -181,7 +187,7 @@ class _Node:
                 partial(_attempt, read),
                 partial(_attempt, self._read_whole_log),
             )
-            run_all(tasks, "evidence", self._state.scaled(TIMEOUT))
+            run_all(tasks, "evidence", self._timeout)
 
     def probe(self, urls: Mapping[str, bool]) -> None:
         if self._access is None:

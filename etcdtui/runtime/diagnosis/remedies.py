@@ -9,7 +9,9 @@ from typing import NoReturn
 from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import EtcdtuiError, GuardRefused, ManagedElsewhere, NotOffered, OptionNeeded, UsageError
 from etcdtui.model.cluster import ClusterState, Damage
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.safe_advice import RISKY_FIXES, withhold_unsafe
+from etcdtui.model.findings.steps import has_general_step, with_step
 from etcdtui.model.health import Finding, Instruction, Remedy, Step
 from etcdtui.model.text import duration, sanitize
 from etcdtui.ops.arguments.cluster import OnlyCopy
@@ -102,7 +104,7 @@ class RemedyPlanner:
 
     def choose_all(self, findings: Iterable[Finding]) -> tuple[Finding, ...]:
         """Leave each finding its first candidate that can be planned within `PLANNING_TIMEOUT`, or none."""
-        findings = withhold_unsafe(self._request.state, findings)
+        findings = withhold_unsafe(self._request.state, map(with_step, findings))
         late = EtcdtuiError(f"not planned within {PLANNING_TIMEOUT:g} s")
         # Many findings can share their remedies, such as those of certificates that expire together.
         groups = {finding.remedies for finding in findings if finding.remedies}
@@ -120,12 +122,17 @@ class RemedyPlanner:
             manual = finding.manual
             for best in finding.remedies[:1]:
                 error = reasons.get(best, late)
+                if has_general_step(finding):
+                    manual = (_refusal(best, error), *manual)
                 instead = self._with_missing_option(best, error) or (_instead(best, error),)
                 manual = tuple(filter(None, instead)) or manual
+            if finding.code is Code.MEMBER_DOWN and finding.row in obstacles:
+                manual = (obstacles[finding.row],)
             refused = tuple(candidate.action for candidate in finding.remedies)
             return replace(finding.offering(), refusals=tuple(refusals), refused=refused, manual=manual)
 
         run_all((partial(choose, candidates) for candidates in groups), "remedies", PLANNING_TIMEOUT)
+        obstacles = start_obstacles(dict(reasons))
         planned = [self._without_impossible_options(result(finding)) for finding in findings]
         return self._without_refused_commands(planned)
 
@@ -237,6 +244,15 @@ def _usable_steps(finding: Finding, refusals: Mapping[Remedy, str]) -> Iterator[
 
 def _refusal(remedy: Remedy, error: Exception | str) -> str:
     return f"{remedy.action.removesuffix('-node')} is not possible: {sanitize(str(error), 1000)}"
+
+
+def start_obstacles(refused: Mapping[Remedy, Exception]) -> dict[str, str]:
+    """Return the starts that a check refuses, by row. A start by hand would do the harm that it prevents."""
+    return {
+        remedy.row: _refusal(remedy, error)
+        for remedy, error in refused.items()
+        if remedy.action == "start-node" and isinstance(error, GuardRefused)
+    }
 
 
 def _instead(remedy: Remedy, error: Exception) -> str:

@@ -1,14 +1,14 @@
 """Keeps a console from offering remedies that the planner would refuse."""
 
 import time
-from collections.abc import Callable, Hashable, Iterator
+from collections.abc import Callable, Hashable, Iterator, Mapping
 
 from etcdtui.errors import OptionNeeded
 from etcdtui.model.cluster import ClusterState, Damage
 from etcdtui.model.findings import findings as polled_findings
 from etcdtui.model.health import Remedy
 from etcdtui.providers.moment import one_moment
-from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
+from etcdtui.runtime.diagnosis.remedies import RemedyPlanner, start_obstacles
 from etcdtui.runtime.worker import Worker
 from etcdtui.tasks import Tasks
 
@@ -21,14 +21,14 @@ class RemedyWatcher:
 
     Args:
         planner: returns the planner for a state.
-        publish: receives the `Remedy.key` of all remedies that were refused, and the damage that was found.
+        publish: receives `refused_remedies`, `damaged_data` and `start_obstacles` of `ClusterState`.
     """
 
     def __init__(
         self,
         tasks: Tasks,
         planner: Callable[[ClusterState], RemedyPlanner],
-        publish: Callable[[frozenset[str], tuple[Damage, ...]], None],
+        publish: Callable[[frozenset[str], tuple[Damage, ...], Mapping[str, str]], None],
     ) -> None:
         self._planner = planner
         self._publish = publish
@@ -65,8 +65,10 @@ class RemedyWatcher:
 
         # The console asks for a missing option.
         refused = {remedy.key for remedy, error in reasons.items() if not isinstance(error, OptionNeeded)}
-        if refused != state.refused_remedies or damage != state.damaged_data or state is not self._state:
-            self._publish(frozenset(refused), damage)
+        answers = frozenset(refused), damage, start_obstacles(reasons)
+        known = state.refused_remedies, state.damaged_data, state.start_obstacles
+        if answers != known or state is not self._state:
+            self._publish(*answers)
 
 
 def _candidates(state: ClusterState) -> Iterator[tuple[Remedy, ...]]:

@@ -2,7 +2,7 @@
 
 import math
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import closing
 from dataclasses import replace
 from functools import partial
@@ -16,6 +16,7 @@ from etcdtui.model.findings.availability import with_slow_members
 from etcdtui.model.findings.causes.incident import distinct_rows
 from etcdtui.model.findings.causes.roots import without_conflicts
 from etcdtui.model.findings.mounts import read_error
+from etcdtui.model.findings.steps import with_step
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
 from etcdtui.model.observed.evidence import Evidence
 from etcdtui.model.observed.facts import CertificateFact, ClusterFacts
@@ -67,10 +68,10 @@ class DiagnosisService:
         return self._facts.certificates()
 
     def watch_remedies(self) -> None:
-        """Keep `ClusterState.refused_remedies` and `damaged_data` up to date from now on. Call it once."""
+        """Keep the planner's answers in `ClusterState` up to date from now on. Call it once."""
 
-        def publish(refused: frozenset[str], damage: tuple[Damage, ...]) -> None:
-            self._poller.configure(refused_remedies=refused, damaged_data=damage)
+        def publish(refused: frozenset[str], damage: tuple[Damage, ...], starts: Mapping[str, str]) -> None:
+            self._poller.configure(refused_remedies=refused, damaged_data=damage, start_obstacles=starts)
 
         self._remedies = watcher = RemedyWatcher(self._session.tasks, self._remedy_planner, publish)
         watcher.update(self._session.state())
@@ -239,7 +240,7 @@ class DiagnosisService:
         Args:
             changed_at: see `HealthReport.changed_at`.
         """
-        if not any(finding.remedies or finding.manual for finding in findings):
+        if not any(finding.remedies or with_step(finding).manual for finding in findings):
             return tuple(findings)
         return self._remedy_planner(state, changed_at).choose_all(findings)
 

@@ -124,6 +124,7 @@ class PollSettings(NamedTuple):
     emptied_nodes: frozenset[str] | None = None
     backups: BackupState | None = None
     refused_remedies: frozenset[str] = frozenset()
+    start_obstacles: Mapping[str, str] = {}
     damaged_data: tuple[Damage, ...] = ()
 
     @property
@@ -143,6 +144,7 @@ class SettingChanges(TypedDict, total=False):
     emptied_nodes: frozenset[str] | None
     backups: BackupState | None
     refused_remedies: frozenset[str]
+    start_obstacles: Mapping[str, str]
     damaged_data: tuple[Damage, ...]
 
 

@@ -71,6 +71,7 @@ def view(
         data_loss=settings.data_loss,
         emptied_nodes=settings.emptied_nodes,
         refused_remedies=settings.refused_remedies,
+        start_obstacles=settings.start_obstacles,
         damaged_data=settings.damaged_data,
     )
     pending, cluster = mark_pending(state, cluster, not_before)

@@ -147,7 +147,7 @@ def test_directory_of_the_binary_is_opened_and_keeps_its_owner():
 
 def test_only_the_odd_clock_is_reported():
     (finding,) = problems(incident(readings=[up(1), up(2), up(3)], clock=(601, 602)))
-    assert finding.message.startswith("the clock of n3 differs from the others by 10m")
+    assert finding.message.startswith("the clock of n3 is 10m00s ahead of the time on n1, n2")
 
 
 def test_text_folds_consequences_that_json_keeps():

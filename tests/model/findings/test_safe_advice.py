@@ -127,7 +127,7 @@ def test_restore_is_withheld_while_a_host_was_not_reached():
     state = replace(snapshot([up(1), up(2), down()], nodes=[node(1), node(2), node(3, RunState.UNKNOWN)]))
     state = replace(state, data_loss=DataLoss(1, 50, 1, 0.0))
     (finding,) = withhold_unsafe(state, [critical("data loss", "", Remedy("restore"))])
-    assert not finding.remedy and "check the host and the data disk of n3" in manual_of(finding)
+    assert not finding.remedy and "bring back the host and the data disk of n3" in manual_of(finding)
 
 
 def test_manual_fix_does_not_bypass_a_guard_that_protects_data(monkeypatch):

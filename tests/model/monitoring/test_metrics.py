@@ -137,7 +137,7 @@ def test_only_certain_clock_skew_is_reported() -> None:
     one, near = Measures(0, clock=(-0.5, 0.4)), Measures(0, clock=(1.3, 2.0))
     assert performing(one, near) == []
     assert performing(one, Measures(0, clock=(3.5, 4.4)), near) == [
-        "the clock of n2 is 3s ahead of the clock of n1"
+        "the clock of n2 is 3s ahead of the time on n1"
     ]
 
 

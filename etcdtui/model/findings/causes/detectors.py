@@ -86,6 +86,7 @@ BY_PRIORITY: dict[Priority, tuple[CauseDetector, ...]] = {
         OfMember(odd_one.other_member),
         OfMember(odd_one.loopback_peer_url),
         OfMember(membership.not_added),
+        OfMember(membership.shared_name, When.STOPPED),
         OfMember(rejections.wrong_identity, When.STOPPED),
         OfMember(settings.forced_new_cluster),
         OfMember(settings.rejected_setting),

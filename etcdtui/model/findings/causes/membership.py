@@ -1,18 +1,25 @@
-"""Finds the nodes that are not members of the serving cluster. No change of their settings lets them join."""
+"""Finds the nodes that have no place of their own in the cluster: no member, or the name of another."""
 
 import re
+from dataclasses import replace
 
 from etcdtui.model.cluster import EndpointRow, RunState
-from etcdtui.model.findings.base import run
+from etcdtui.model.findings.base import names, run
+from etcdtui.model.findings.causes.differences import Difference
 from etcdtui.model.findings.causes.incident import Cause, Incident, peer_urls
 from etcdtui.model.findings.causes.odd_one import JOIN_ERROR
+from etcdtui.model.findings.causes.settings import blame
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_manually
 from etcdtui.model.findings.rules import Trait, has_trait
+from etcdtui.model.findings.startup_errors import recognize
 from etcdtui.model.health import Remedy
 from etcdtui.model.settings.effective import split_urls
+from etcdtui.model.settings.urls import cluster_entries
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.suggestions import Command
+
+_PEER_URLS = "initial-advertise-peer-urls"
 
 
 def not_a_member(incident: Incident, row: EndpointRow) -> Cause | None:
@@ -124,3 +131,40 @@ def not_added(incident: Incident, row: EndpointRow) -> Cause | None:
         needs_restart=True,
         explains=tuple(finding for finding in related if finding.row in (row.key, waiting[0].hex_id)),
     )
+
+
+def shared_name(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a node of a new cluster that has the name of another node.
+
+    etcd takes them for one member, and asks to advertise all their URLs, which founds separate clusters.
+    """
+    settings = incident.settings(row)
+    name = settings.get("name")
+    failure = recognize(incident.exit_error(row))
+    if incident.state.members_known or not name or failure is None or not failure.is_of_first_start:
+        return None
+
+    twins = [other for other in incident.rows if incident.settings(other).get("name") == name]
+    urls = {other.name: split_urls(incident.settings(other).get(_PEER_URLS)) for other in twins}
+    entries = cluster_entries(settings.get("initial-cluster"))
+    owners = {url: node for node, own in urls.items() for url in own}
+    listed = [label for label, url in entries if url in urls[row.name]]
+    if len(twins) < 2 or len(owners) < sum(map(len, urls.values())) or not listed:
+        return None
+
+    shared = [url for label, url in entries if label == listed[0]]
+    suspects = []
+    if set(shared) <= set(urls[row.name]):
+        suspects.append(Difference("name", name, listed[0], ""))
+    else:
+        numbers = {node: n for n, node in enumerate(dict.fromkeys(owners.get(url, url) for url in shared), 1)}
+        renamed = {url: f"{listed[0]}-{numbers[owners.get(url, url)]}" for url in shared}
+        cluster = ",".join(f"{renamed.get(url, label)}={url}" for label, url in entries)
+        own = next(renamed[url] for url in urls[row.name] if url in renamed)
+        suspects.append(Difference("initial-cluster", settings.get("initial-cluster"), cluster, ""))
+        suspects.append(Difference("name", name, own, ""))
+    if suspects[-1].expected == name:
+        return None
+
+    text = f"{names(twins)} have the same name, {name}, but each member needs its own"
+    return replace(blame(incident, row, suspects, ""), topic="shared name", message=text)

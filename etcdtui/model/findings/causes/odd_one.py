@@ -12,6 +12,8 @@ from etcdtui.model.findings.causes.search import Search
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_manually
 from etcdtui.model.findings.logs import MAX_CLOCK_SKEW
+from etcdtui.model.findings.metrics import odd_clocks
+from etcdtui.model.findings.steps import step_for
 from etcdtui.model.health import Manual, Remedy, Step
 from etcdtui.model.next_step import recovery_command
 from etcdtui.model.observed.evidence import parse_address
@@ -21,7 +23,6 @@ from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.settings.effective import split_urls
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.state.quorum import quorum_of, quorum_status
-from etcdtui.model.text import duration
 from etcdtui.model.tls_errors import EXPIRED, UNKNOWN_CA
 
 _CAS = (Role.PEER_CA, Role.SERVER_CA)
@@ -112,7 +113,7 @@ def other_ca(incident: Incident, row: EndpointRow) -> Cause | None:
         "CA",
         (row,),
         f"{row.name}: {'; '.join(texts.values())}",
-        "Members must trust the CA that issued the other members' certificates. Those certificates are fine.",
+        "Members must trust the CA that issued the other members' certificates.",
         (*steps.values(), reissue) if foreign else tuple(steps.values()),
         needs_restart=True,
         explains=related,
@@ -139,7 +140,7 @@ def outdated_ca(incident: Incident, row: EndpointRow) -> Cause | None:
         (row,),
         f"{row.name} still trusts its old CA: {path} has changed since etcd started",
         "etcd uses a new certificate at once, but reads its CA files only at startup.",
-        ("check that all members and clients have the new CA",),
+        ("give the new CA to all members and clients that lack it",),
         needs_restart=True,
         proof="the file is newer than the process, which rejects the node's own peer certificate",
     )
@@ -185,8 +186,12 @@ def other_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
         return None
     ids = f"{cluster_id(incident, row)}, but {cluster_id(incident, reference[0])} on {names(reference)}"
     has_quorum = quorum_status(incident.state).has_quorum and all(map(incident.serves, reference))
-    keep = f"stop {row.name}, and keep the data of {names(reference)}; then diagnose again"
-    steps: Manual = (replace_manually(row) if has_quorum else keep,)
+    steps: Manual = (replace_manually(row),)
+    if not has_quorum:
+        steps = (
+            f"stop {row.name}, and keep the data of {names(reference)}",
+            f"start the other members of that cluster; once it has a quorum, add {row.name} as a new member",
+        )
     explains = incident.problems("cluster ID")
     started = [other for other in incident.rows if other.member and other.member.started]
     if was_added and not has_quorum and started == [reference[0]] and (keeper := reference[0].node):
@@ -199,7 +204,10 @@ def other_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
     proof = "the cluster IDs differ"
     is_unread = incident.may_hide_writes(row)
     if is_unread:
-        steps = (f"keep the data of {row.name}: it was not read, and may be the only copy of that cluster",)
+        steps = (
+            f"keep the data of {row.name}: it was not read, and may be the only copy of that cluster",
+            f"give {row.name} back the data directory or the address that it had in this cluster",
+        )
     elif any(_has_writes(incident, other) for other in reference):
         proof += f", and the data is on {names(reference)}"
     elif has_quorum:
@@ -393,21 +401,18 @@ def other_version(incident: Incident, row: EndpointRow) -> Cause | None:
 
 
 def other_clocks(search: Search) -> Iterator[Cause]:
-    """Report nodes whose clock is far from the clocks of the majority. This machine has a vote too."""
+    """Report nodes whose clock is so far from the others that it can break TLS."""
     incident = search.incident
     clocks = [(row, clock) for row in incident.rows if (clock := incident.node(row).clock)]
-    for row, (low, high) in clocks:
-        others = [(0.0, 0.0), *(clock for other, clock in clocks if other is not row)]
-        gaps = sorted(max(low - latest, earliest - high) for earliest, latest in others)
-        if len(others) > 1 and (gap := gaps[(len(gaps) - 1) // 2]) > MAX_CLOCK_SKEW:
-            breaks_tls = any(re.search(EXPIRED.pattern, line) for line in incident.node(row).log)
-            yield Cause(
-                Code.CLOCK_SKEW,
-                row.name,
-                (row,) if breaks_tls else (),
-                f"the clock of {row.name} differs from the others by {duration(gap)}",
-                "At that time, the certificates of its peers are not valid." if breaks_tls else "",
-                (on_node(row.name, "set the clock and check its NTP service (timedatectl)"),),
-                explains=tuple(incident.with_code(Code.CLOCK_SKEW, Code.TLS_EXPIRY_LOGGED)),
-                is_warning=not breaks_tls,
-            )
+    for row, text in odd_clocks(clocks, MAX_CLOCK_SKEW):
+        breaks_tls = any(re.search(EXPIRED.pattern, line) for line in incident.node(row).log)
+        yield Cause(
+            Code.CLOCK_SKEW,
+            row.name,
+            (row,) if breaks_tls else (),
+            text,
+            "At that time, the certificates of its peers are not valid." if breaks_tls else "",
+            (step_for(Code.CLOCK_SKEW, [row.name]),),
+            explains=tuple(incident.with_code(Code.CLOCK_SKEW, Code.TLS_EXPIRY_LOGGED)),
+            is_warning=not breaks_tls,
+        )

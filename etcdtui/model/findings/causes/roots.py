@@ -15,6 +15,7 @@ from etcdtui.model.findings.folding import Claim, claims_of, fold
 from etcdtui.model.findings.notes import REASON_IS_CAUSE
 from etcdtui.model.findings.rules import Effects, Trait, has_trait, ranked, rule_for
 from etcdtui.model.findings.startup_errors import MAX_ERROR_LENGTH, common_form
+from etcdtui.model.findings.steps import with_step
 from etcdtui.model.health import Finding, Instruction, Step
 from etcdtui.model.observed.facts import DAY
 from etcdtui.model.state.events import Severity
@@ -191,7 +192,7 @@ def _finding(incident: Incident, group: Sequence[Cause]) -> Finding:
     )
     verify = next((cause.verify for cause in group if cause.verify), "")
     proof = "" if verify else sanitize(first.proof, 400)
-    finding = replace(finding, proof=proof, verify=verify, shown_details=len(first.facts))
+    finding = replace(with_step(finding), proof=proof, verify=verify, shown_details=len(first.facts))
     return _with_errors(incident, replace(finding, changes=_changes(incident, rows)), rows)
 
 
@@ -284,7 +285,7 @@ def without_conflicts(findings: Sequence[Finding]) -> tuple[Finding, ...]:
         is_refused = first.remedy in _REBUILDS and refused
         if not is_refused and (finding.remedy not in conflicting or finding.remedies == first.remedies):
             return finding
-        step = f"use the fix `{first.remedy.removesuffix('-node')}` first, then diagnose again"
+        step = f"use the fix `{first.remedy.removesuffix('-node')}` first"
         return replace(finding.offering(), manual=(step,), waits_for=first.check)
 
     return tuple(map(settle, findings))

@@ -201,7 +201,7 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
     )
     notes = v2.around(
         *salvage_file.describe(rescued),
-        *salvage_file.harms(rescued, had_authentication=had_authentication),
+        *salvage_file.harms(rescued, provider, had_authentication=had_authentication),
         *salvage_file.compare_with_backup(
             rescued,
             filter(None, (default_directory, request.snapshot_settings.to)),

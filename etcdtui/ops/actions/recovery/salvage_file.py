@@ -18,8 +18,9 @@ from etcdtui.model.waivers import Risk
 from etcdtui.ops.engine.records.audit import sync_directory
 from etcdtui.ops.shared.backups import snapshots
 from etcdtui.ops.shared.backups.store import SnapshotStore
-from etcdtui.ops.shared.recovery.authentication import OPEN_TO_ALL
+from etcdtui.ops.shared.recovery.authentication import OPEN_TO_ALL, until_enabled
 from etcdtui.ops.shared.recovery.member_files import find_files, local_etcd, unpacked, work_directory
+from etcdtui.providers.base import Provider
 from etcdtui.suggestions import Command
 
 _SHOWN_GROUPS = 8
@@ -31,10 +32,6 @@ _EXPLANATIONS = {
     "may be incomplete": "may be incomplete: some data is lost, or its loss cannot be ruled out",
 }
 """By verdict. They follow the review's heading "Data loss", where "complete" alone would say the opposite."""
-OPENED = (
-    f"the salvaged data has lost its authentication, so {OPEN_TO_ALL}: "
-    f"restore a backup, or keep clients away until you have run {Command('auth-enable')}"
-)
 
 
 def salvage_files(path: Path, output: Path, wal_dir: Path | None = None) -> Rescued:
@@ -123,7 +120,7 @@ def describe(rescued: Rescued) -> list[Note]:
     return [verdict, *map(warning, rescued.losses), *map(effect, details)]
 
 
-def harms(rescued: Rescued, *, had_authentication: bool = False) -> Iterator[Note]:
+def harms(rescued: Rescued, provider: Provider, *, had_authentication: bool = False) -> Iterator[Note]:
     """Yield the reasons not to put a result into service.
 
     Args:
@@ -133,7 +130,13 @@ def harms(rescued: Rescued, *, had_authentication: bool = False) -> Iterator[Not
         text = f"the salvaged data may be incomplete ({rescued.known_losses[0]})"
         yield harm(Risk.DATA_LOSS, f"{text}: if you have a recent backup, run {Command('restore')} instead")
     if rescued.lost_authentication or (had_authentication and not rescued.authentication):
-        yield harm(Risk.OPEN_ACCESS, OPENED)
+        yield harm(Risk.OPEN_ACCESS, opened(provider))
+
+
+def opened(provider: Provider | None) -> str:
+    """Describe the loss of authentication. A file that is salvaged alone has no provider."""
+    text = f"the salvaged data has lost its authentication, so {OPEN_TO_ALL}"
+    return f"{text}: restore a backup, or {until_enabled(provider)}"
 
 
 def compare_with_backup(

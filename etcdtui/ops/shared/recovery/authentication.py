@@ -10,10 +10,12 @@ from etcdtui.model.waivers import Risk
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.engine.node_data import read_data
+from etcdtui.providers.base import Provider
 from etcdtui.providers.offline.data_dir import StoredData, newest
 from etcdtui.suggestions import Command
 
 OPEN_TO_ALL = "anyone could read and write all keys"
+_BY_HAND = "`etcdctl user add root` and `etcdctl auth enable`"
 
 
 def authentication_notes(
@@ -43,9 +45,22 @@ def authentication_notes(
     yield harm(
         Risk.OPEN_ACCESS,
         f"the snapshot has no authentication, but {cluster}, so {OPEN_TO_ALL}: "
-        f"choose a later snapshot, or keep clients away until you have run {Command('auth-enable')}",
+        f"choose a later snapshot, or {until_enabled(request.provider)}",
     )
-    yield task("the snapshot has no authentication, so turn it on", Command("auth-enable"))
+    if command := _enabling(request.provider):
+        yield task("the snapshot has no authentication, so turn it on", command)
+    else:
+        yield task(f"the snapshot has no authentication, so turn it on with {_BY_HAND}")
+
+
+def _enabling(provider: Provider | None) -> Command | None:
+    """Return `auth-enable` if it is offered, which needs a profile that can log in."""
+    return Command("auth-enable") if provider is not None and provider.observer.log_in is not None else None
+
+
+def until_enabled(provider: Provider | None) -> str:
+    """Return the advice for data that comes back without authentication."""
+    return f"keep clients away until you have run {_enabling(provider) or _BY_HAND}"
 
 
 def _is_on(request: Request, held: Mapping[str, StoredData]) -> bool | Unknown:

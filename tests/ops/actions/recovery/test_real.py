@@ -73,7 +73,10 @@ def test_snapshot_becomes_a_new_cluster_on_the_same_nodes(tmp_path: Path, versio
         etcdctl(provider, "auth", "enable")
         opening = prepare(session, "restore", options={"snapshot": file})
         assert "access-kept" in refusing(session, opening)
-        assert Command("auth-enable") in [note.command for note in opening.notes]
+        # A profile of this kind has no login, so `auth-enable` is not offered.
+        advice = [note for note in opening.notes if "no authentication" in note.text]
+        assert len(advice) == 2 and all("`etcdctl auth enable`" in note.text for note in advice)
+        assert Command("auth-enable") not in [note.command for note in opening.notes]
 
 
 @pytest.mark.timeout(240)
