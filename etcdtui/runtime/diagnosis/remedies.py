@@ -31,8 +31,8 @@ from etcdtui.runtime.diagnosis.failed_fixes import FailedFix
 from etcdtui.suggestions import Command, is_plain_word
 from etcdtui.tasks import run_all
 
-PLANNING_TIMEOUT = 30.0
-"""Seconds for planning the remedies of all findings. Some plans read data directories over SSH."""
+PLANNING_TIMEOUT = 90.0
+"""Seconds for planning the remedies of all findings. A replacement sends many commands over SSH."""
 _ACTION_IDS = {action.name: action.id for action in ACTIONS}
 _DATA_CHECKS = (DataIsOlder, KeepsData, OnlyCopy, WritesKept)
 

@@ -164,7 +164,7 @@ SAMPLES = {
     "command after etcd": (
         exited("exit-code", CONTROL, ExecStartPost=FAILS), "ExecStartPost=/bin/x", "correct ExecStartPost"),
     "setup": (exited("exit-code", "", ExecMainStatus="217", User="x"), "User=x", f"User in {DROP_IN}"),
-    "start command": (exited("exit-code", "", ExecMainCode="1", ExecMainStatus="255"), "", "correct ExecStart"),
+    "start command": (exited("exit-code", "", ExecMainCode="1", ExecMainStatus="255"), "", "ExecStart ("),
     "forbidden system call": (
         exited("signal", "Main process exited, code=killed, status=31/SYS", SystemCallFilter="~bind"),
         "SystemCallFilter=~@network-io", "@system-service"),

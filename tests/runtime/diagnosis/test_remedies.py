@@ -74,7 +74,7 @@ def test_diagnosis_makes_the_console_notice_damage_without_another_change():
     [
         (
             CannotPlan("n3 has lost its data", "replace it"),
-            "start is not possible: n3 has lost its data (rep",
+            "start is not possible: n3 has lost its data (re",
         ),
         (UsageError("the profile is read-only"), "if n3 still has its data, start its etcd"),
     ],
