@@ -4,7 +4,7 @@ expected:
   members:
   - n1
   - n3
-  manual: check the route from n1 to http://127.0.0.1:19105
+  manual: repair the route or the firewall from n1 to http://127.0.0.1:19105
 
 incident: !incident.Incident
   state: !cluster.ClusterState

@@ -6,7 +6,7 @@ expected:
   - n1
   - n2
   - n3
-  manual: check the network and the firewalls between the peer URLs
+  manual: repair the network and the firewalls between the peer URLs
   others:
   - peers-disconnected
   - no-failure-tolerance

@@ -3,7 +3,7 @@ expected:
   first: critical ca-differs confirmed
   members:
   - n3
-  manual: check that all members and clients have the new CA; then run `etcdtui restart n3`
+  manual: give the new CA to all members and clients that lack it; then run `etcdtui restart n3`
 
 incident: !incident.Incident
   state: !cluster.ClusterState

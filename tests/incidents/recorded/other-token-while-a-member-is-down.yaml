@@ -3,7 +3,7 @@ expected:
   first: critical other-cluster confirmed
   members:
   - n3
-  manual: stop n3, and keep the data of n1; then diagnose again
+  manual: stop n3, and keep the data of n1; start the other members of that cluster; once it has a quorum, add n3 as a new member
   others:
   - member-down start-node http://192.0.2.12:2379
   - process-not-responding

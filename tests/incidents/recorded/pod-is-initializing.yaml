@@ -3,7 +3,7 @@ expected:
   first: critical member-down likely
   members:
   - etcd-0
-  manual: run `kubectl --kubeconfig /srv/state/kubeconfig --context kube-lab -n etcdtui-72b011 describe pod etcd-0`, and read the log of etcd-0
+  manual: remove the obstacle that `kubectl --kubeconfig /srv/state/kubeconfig --context kube-lab -n etcdtui-72b011 describe pod etcd-0` or the pod's log shows
 
 incident: !incident.Incident
   state: !cluster.ClusterState

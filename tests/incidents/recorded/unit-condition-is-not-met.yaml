@@ -3,7 +3,7 @@ expected:
   first: critical unit-fails confirmed
   members:
   - n3
-  manual: on n3, find out why it is not met, because it may protect the data; correct /etc/systemd/system/etcd.service.d/site.conf only if it is outdated, and run `systemctl daemon-reload`; then run `etcdtui start n3`
+  manual: on n3, meet that condition, which may protect the data; correct /etc/systemd/system/etcd.service.d/site.conf only if it is outdated, and run `systemctl daemon-reload`; then run `etcdtui start n3`
 
 incident: !incident.Incident
   state: !cluster.ClusterState
