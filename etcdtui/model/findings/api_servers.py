@@ -55,7 +55,7 @@ def _instruction(server: Dependent) -> str:
         )
     restart = f"restart it (pid {server.run})"
     if server.is_disconnected:
-        return f"check its --etcd-* flags, then {restart}: it reads etcd's CA file only at startup"
+        return f"correct its --etcd-* flags, then {restart}: it reads etcd's CA file only at startup"
     return f"read {_LOG}. Unless it is still starting, {restart}"
 
 

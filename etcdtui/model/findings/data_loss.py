@@ -21,8 +21,6 @@ from etcdtui.model.text import as_sentence, duration, name_list, sanitize
 from etcdtui.model.waivers import WAIVE_ABSENT_MEMBERS, WAIVE_OUTAGE
 from etcdtui.suggestions import Command
 
-RESTART_WATCHERS = "restart all clients with watches or caches that ran before the restore"
-
 
 @observing
 def data_loss(state: ClusterState) -> Iterator[Finding]:
@@ -97,7 +95,7 @@ def restored_data(leader: EndpointStatus, revision: int, raft_index: int, ago: f
     if leader.revision < revision and leader.raft_index < raft_index and ago < DAY:
         before = f"{duration(ago)} ago" if ago >= 0 else "before"
         text = f"the revision fell from {revision} ({before}) to {leader.revision}"
-        yield warning(Code.REVISION_WENT_BACK, text, manual=RESTART_WATCHERS)
+        yield warning(Code.REVISION_WENT_BACK, text)
 
 
 @observing

@@ -42,7 +42,6 @@ PEER_TIMEOUT = 7.0
 """Seconds until a member has noticed that a peer is gone: etcd's read timeout of 5 s, and a margin."""
 QUOTA_HORIZON = 4 * 3600.0
 """Warn if the quota will be reached within this many seconds."""
-SPEED_UP_DISK = "stop other workloads on its data disk, or move its data to a faster disk"
 Clock = tuple[float, float]
 """The least and the most that a member's clock can be ahead of ours."""
 

@@ -17,7 +17,6 @@ from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize
 
 _DOCS = "https://etcd.io/docs/v3.6/"
-EXITED = "etcd has exited with this error at its last start"
 READ_LOG = "log"
 """In `Rule.verify`, stands for the node's own command that shows the log."""
 LIST_MEMBERS = "etcdctl member list -w json"
@@ -129,8 +128,6 @@ class Rule:
     traits: Trait = Trait.NONE
     detect: Sequence[Detector] = ()
     """Only for the recipes of earlier releases."""
-    proof: str = ""
-    """The fact behind a finding, unless it has its own or comes from a log line."""
     verify: Mapping[str, str] = field(default_factory=dict)
     """By code, the read-only command that settles a cause which only a log line or a timeout suggests."""
     explains: Effects | None = None
@@ -163,7 +160,6 @@ RULES = (
          "a data or WAL directory is below a mount of fstab or systemd that is not mounted",
          "The disk failed to mount at boot, or was unmounted.",
          "op-guide/hardware/",
-         proof="the declared mounts were compared with the real ones",
          explains=Effects(None, mounts.reaches)),
     Rule("data loss",
          "the cluster lacks writes that one node still has, or that it held before",
@@ -185,7 +181,7 @@ RULES = (
     Rule("lost data",
          "the data directory of a voter is gone or older than before", "",
          "op-guide/recovery/",
-         Trait.DATA_GONE | Trait.GUESS, needs_quorum=True, proof="the data directory was read",
+         Trait.DATA_GONE | Trait.GUESS, needs_quorum=True,
          alert_after=0),
     Rule("data",
          "members have different revisions at the same raft index, or different hashes (`diagnose --data`)",
@@ -199,8 +195,7 @@ RULES = (
          Trait.PLANNED_MEMBER,
          alert_after=0),
     Rule("alarms",
-         "an alarm is active",
-         "NOSPACE: the database reached its quota. CORRUPT: the members' data differs.",
+         "an alarm is active", "",
          "op-guide/maintenance/",
          Trait.NO_CAUSE,
          alert_after=0),
@@ -218,15 +213,14 @@ RULES = (
          alert_after=300),
     Rule("peer URLs",
          "a member's peer URL differs from the member list, and its peers cannot reach it",
-         "The address of the machine changed.", "op-guide/runtime-configuration/",
-         proof="the node's addresses were compared with the member list"),
+         "The address of the machine changed.", "op-guide/runtime-configuration/"),
     Rule("client access",
          "etcd's authentication or settings reject a Kubernetes API server", "",
          "op-guide/authentication/rbac/"),
     Rule("certificates",
          "a certificate is invalid, or expires within 30 days (a CA: 180 days)", "",
          "op-guide/security/",
-         Trait.OWN_REPAIR, proof="the certificate was read and verified",
+         Trait.OWN_REPAIR,
          verify={Code.TLS_EXPIRY_LOGGED: READ_LOG},
          explains=Effects({"members", "quorum", "leader agreement"}, certificates.reaches,
                           replaces={Code.TLS_EXPIRY_ERROR})),
@@ -263,14 +257,13 @@ RULES = (
     Rule("settings",
          "a setting keeps a member from starting or serving, or quotas or timeouts differ", "",
          "op-guide/configuration/",
-         Trait.GUESS | Trait.VAGUE, proof="the settings were read on the node",
+         Trait.GUESS | Trait.VAGUE,
          detect=[  # Only the place where the recipe of an earlier release adds its line.
                  Member(310, "settings.set_twice"),
          ]),
     Rule("files",
          "the binary, the configuration file or a file's permissions keep a member from starting", "",
-         "op-guide/configuration/",
-         proof="the file's status was read on the node"),
+         "op-guide/configuration/"),
     Rule("limits",
          "a limit of a member's process, cgroup or host is reached",
          "The limit is too low for etcd.", "op-guide/hardware/",
@@ -281,12 +274,12 @@ RULES = (
     Rule("startup",
          "a member cannot start because of its host, or has crashed with a panic", "",
          "op-guide/failures/",
-         _WEAKEST, proof=EXITED,
+         _WEAKEST,
          verify={Code.PORT_IN_USE: "ss -ltnp", Code.DATA_DIR_LOCKED: "lslocks", Code.DISK_FAILING: "dmesg -T",
                  Code.ADDRESS_UNAVAILABLE: "ip address", Code.START_FAILED: READ_LOG, Code.CRASHED: READ_LOG,
                  Code.PERMISSION_DENIED: READ_LOG},
          alert_after=300),
-    Rule(Code.JOINS_WITHOUT_DATA, traits=_WEAKEST, proof=EXITED, needs_quorum=True, alert_after=0),
+    Rule(Code.JOINS_WITHOUT_DATA, traits=_WEAKEST, needs_quorum=True, alert_after=0),
     Rule("replicas",
          "a StatefulSet was scaled below its number of members, and the quorum is lost",
          "Scaling a StatefulSet stops pods, but their members still count for the quorum.",
@@ -315,8 +308,7 @@ RULES = (
          Trait.OUTAGE | Trait.OF_CLUSTER | Trait.PLANNED_CLUSTER),
     Rule("HTTP API",
          "a member answers gRPC requests, but not the same requests over HTTP", "",
-         "dev-guide/api_grpc_gateway/",
-         proof="a request was sent to it"),
+         "dev-guide/api_grpc_gateway/"),
     Rule("API server",
          "a Kubernetes API server on a member's host is not ready",
          "It is starting, or its settings or its kubelet are broken.",
@@ -406,8 +398,7 @@ RULES = (
          Trait.OF_CLIENTS),
     Rule("clocks",
          "the clocks of two members differ by more than a second", "",
-         "op-guide/hardware/",
-         proof="the clocks were compared"),
+         "op-guide/hardware/"),
     Rule("learners",
          "a learner was not promoted", "",
          "learning/design-learner/",
@@ -444,8 +435,7 @@ RULES = (
          "upgrades/"),
     Rule("version skew",
          "members run different etcd versions",
-         "An upgrade or downgrade was not finished.", "upgrades/",
-         proof="the versions were compared"),
+         "An upgrade or downgrade was not finished.", "upgrades/"),
     Rule("number of voters",
          "the number of voters is even", "",
          "faq/",

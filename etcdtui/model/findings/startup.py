@@ -51,7 +51,7 @@ def failures(state: ClusterState) -> Iterator[Finding]:
             yield unknown_failure(state, row, message)
         elif row.node.run_state is RunState.FAILED and (crash := _CRASH.search(message)):  # text of etcd
             text = f"{names([row])} crashed: {_quote(message, crash.start())}"
-            yield warning(Code.CRASHED, text, Remedy("start-node", row.key), row=row, manual="read its log")
+            yield warning(Code.CRASHED, text, Remedy("start-node", row.key), row=row)
 
 
 def damaged_data(state: ClusterState) -> Iterator[Finding]:
@@ -128,7 +128,7 @@ def unknown_failure(state: ClusterState, row: EndpointRow, message: str) -> Find
     text = f"{names([row])} failed to start: {sanitize(shortened(message))}"
     note = "Starting it again helps only after the cause of this error is removed."
     start = Remedy("start-node", row.key)
-    return warning(Code.START_FAILED, text, start, row=row, note=note, manual="read its log")
+    return warning(Code.START_FAILED, text, start, row=row, note=note)
 
 
 def without_repetitions(findings: Iterable[Finding]) -> list[Finding]:

@@ -151,7 +151,7 @@ def _membership(workload: StatefulSet, state: ClusterState, now: float) -> Itera
                 text += ": remove the member"
                 yield warning(Code.MEMBER_WITHOUT_NODE, text, _scale_to(left), about=[member.label])
         elif not member.started and pod in workload.pods:
-            text = f"{label} was added and has not started in {pod}: check its log"
+            text = f"{label} was added and has not started in {pod}"
             yield _of_pod(Code.POD_NOT_JOINED, pod, text)
         elif not member.started and not pod:
             text = f"{label} was added and belongs to no pod: remove the member"
@@ -205,10 +205,10 @@ def _crash_loops(workload: StatefulSet, state: ClusterState) -> Iterator[Finding
         if is_lost or name in workload.self_joining:
             yield _of_pod(Code.POD_FAILING, name, text, "replace-member", "replace the member")
         elif is_silent and not workload.failures.get(name):
-            text += ": its start script hides etcd's errors, so check its settings first"
+            text += ": its start script hides etcd's errors, so a setting may be wrong"
             yield _of_pod(Code.POD_FAILING, name, text, "replace-member")
         else:
-            advice = "expand its PVC" if DISK_FULL_MESSAGE in why else "check its log"  # text of etcd
+            advice = "expand its PVC" if DISK_FULL_MESSAGE in why else ""  # text of etcd
             yield _of_pod(Code.POD_FAILING, name, text, manual=advice)
 
 
@@ -221,8 +221,7 @@ def _stuck_pods(workload: StatefulSet, now: float) -> Iterator[Finding]:
             if now - pod.deleted_at > KUBELET_WAIT and not pod.node_problem:
                 machine = sanitize(pod.machine or "its machine", 80)
                 text = f"{name} should have terminated {duration(now - pod.deleted_at)} ago on {machine}"
-                advice = "check the pod's finalizers, and the kubelet's log"
-                yield _of_pod(Code.POD_NOT_TERMINATING, name, f"{text}: {advice}")
+                yield _of_pod(Code.POD_NOT_TERMINATING, name, text)
         elif pod.waiting_reason == "Unschedulable":
             yield report(f"{name} is {summary}", manual="give it a node and a volume that meet its demands")
         elif pod.waiting_reason in IMAGE_PULL_ERRORS:
@@ -255,9 +254,7 @@ def _pvc_problems(workload: StatefulSet, state: ClusterState) -> Iterator[Findin
                 step = run("to compare its data with the cluster and delete it now, run", remove)
                 yield warning(Code.PVC_LEFT_OVER, text, manual=step)
         elif phase == "Pending":
-            yield warning(
-                Code.PVC_UNBOUND, f"PVC {pvc} is not bound", manual="check its events and StorageClass"
-            )
+            yield warning(Code.PVC_UNBOUND, f"PVC {pvc} is not bound")
 
 
 def _comebacks(workload: StatefulSet) -> Iterator[Finding]:

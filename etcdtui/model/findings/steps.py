@@ -25,11 +25,11 @@ _BY_STEP: dict[Step, tuple[Code, ...]] = {
         (Code.DISK_NOT_MOUNTED, Code.RUNNING_WITHOUT_MOUNT),
     "save a snapshot while etcd runs, then move its data to a persistent disk or volume":
         (Code.DATA_LOST_AT_STOP, Code.DATA_IN_MEMORY, Code.EPHEMERAL_DATA, Code.STATEFULSET_DELETED),
-    "keep all data directories, and bring back the disk or the volume that has the missing data":
+    "bring back the disk, the volume or the directory that has the missing data, and start etcd with it":
         (Code.ALL_COPIES_LOST, Code.ONE_COPY_LEFT, Code.NEWER_DATA_ELSEWHERE, Code.STARTED_WITHOUT_WAL,
          Code.VOLUME_NEVER_JOINED, Code.MEMBER_DATA_LOST, Code.JOINS_WITHOUT_DATA, Code.PVC_LOST,
          Code.PVC_RECREATED),
-    "keep all data directories, and repair its disk or its limits; replace the member only from a quorum":
+    "repair its disk; if its files stay damaged, replace the member while the others have a quorum":
         (Code.WAL_DAMAGED, Code.DATABASE_DAMAGED, Code.DATA_UNREADABLE),
     "save a snapshot from each side, and let the members of one side join the other as new members":
         (Code.REVISION_GAP, Code.HASH_MISMATCH, Code.ALARM_CORRUPT, Code.DUPLICATE_MEMBER_ID,

@@ -10,7 +10,6 @@ from etcdtui.model.findings.base import (
     not_checked,
     observing,
     ok,
-    on_node,
     problem,
     run,
     warning,
@@ -18,6 +17,7 @@ from etcdtui.model.findings.base import (
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_diverged, replace_manually
 from etcdtui.model.findings.leftovers import LIST_ARCHIVES
+from etcdtui.model.findings.steps import step_for
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.settings.values import DEFAULT_QUOTA, QUOTA
 from etcdtui.model.state.space import (
@@ -56,7 +56,7 @@ def disks(state: ClusterState) -> Iterator[Finding]:
     low = [(node, severity, text) for node in nodes for severity, text in low_disks(node.disks)]
     for node, severity, text in low:
         message = f"{sanitize(node.name)}: {text}; etcd exits when it is full"
-        step = on_node(node.name, "free space or enlarge the disk, but delete none of etcd's files")
+        step = step_for(Code.DISK_SPACE_LOW, [node.name])
         yield problem(severity, Code.DISK_SPACE_LOW, message, about=[node.name], manual=(step, LIST_ARCHIVES))
     if not low and any(node.disks for node in nodes):
         yield ok("disk space", "the data disks have enough free space")
@@ -87,7 +87,7 @@ def alarms(state: ClusterState) -> Iterator[Finding]:
         elif kind == "CORRUPT":
             yield _corrupt(state, report, member_ids)
         else:
-            yield report(Remedy("disarm-alarm"), manual="etcdctl alarm disarm")
+            yield report(Remedy("disarm-alarm"))
 
 
 def _no_space(state: ClusterState, report: Callable[..., Finding]) -> Finding:

@@ -271,8 +271,13 @@ class _Node:
     def _read_data(self, node: str) -> None:
         if (provider := self._session.provider).inspector.inspect_data is None:
             return
-        with self._reading("lost data"), suppress(DataDamaged):
-            data = provider.inspector.inspect_data(node)
+        with self._reading("lost data"):
+            try:
+                data = provider.inspector.inspect_data(node)
+            except DataDamaged as error:
+                self.evidence.damage = error.message
+                return
+
             numbers = data.cluster_id, data.member_id, data.raft_index, data.latest_revision
             self.evidence.data = DataSummary(*numbers, data.has_writes, data.ahead)
 

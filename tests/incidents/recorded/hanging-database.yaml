@@ -3,7 +3,7 @@ expected:
   first: critical status-timeout likely
   members:
   - n1
-  manual: check its disk with `dmesg` and `iostat -x`
+  manual: on n1, repair the data disk or its file system; `dmesg -T` shows its errors
 
 incident: !incident.Incident
   state: !cluster.ClusterState
@@ -141,7 +141,7 @@ incident: !incident.Incident
 endpoints: [!health.EndpointHealth {endpoint: 'http://127.0.0.1:18074', name: n1, health: false, took: 5.0021, error: context deadline exceeded}, !health.EndpointHealth {endpoint: 'http://127.0.0.1:16670', name: n2, health: true, took: 0.0262}, !health.EndpointHealth {endpoint: 'http://127.0.0.1:18581', name: n3, health: true, took: 0.0478}]
 skipped: []
 of_provider: []
-of_sources: [!health.Finding {check: stuck member, severity: !events.Severity CRITICAL, message: 'n1 is stuck: it serves its metrics, but status requests time out', row: 93aeba437f21239a, manual: ['check its disk with `dmesg` and `iostat -x`'], code: !codes.Code STATUS_TIMEOUT, members: [n1], is_observed: true}]
+of_sources: [!health.Finding {check: stuck member, severity: !events.Severity CRITICAL, message: 'n1 is stuck: it serves its metrics, but status requests time out', row: 93aeba437f21239a, code: !codes.Code STATUS_TIMEOUT, members: [n1], is_observed: true}]
 hashes: []
 plans: []
 refused_commands: []

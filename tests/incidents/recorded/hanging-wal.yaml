@@ -3,7 +3,7 @@ expected:
   first: critical stale-raft-term likely
   members:
   - n1
-  manual: check its disk with `dmesg` and `iostat -x`
+  manual: on n1, repair the data disk or its file system; `dmesg -T` shows its errors
   others:
   - several-leaders
   - no-failure-tolerance
@@ -141,7 +141,7 @@ incident: !incident.Incident
 endpoints: [!health.EndpointHealth {endpoint: 'http://127.0.0.1:17481', name: n1, health: false, took: 5.0032, error: context deadline exceeded}, !health.EndpointHealth {endpoint: 'http://127.0.0.1:18329', name: n2, health: true, took: 0.002}, !health.EndpointHealth {endpoint: 'http://127.0.0.1:12268', name: n3, health: true, took: 0.0025}]
 skipped: []
 of_provider: []
-of_sources: [!health.Finding {check: stuck member, severity: !events.Severity CRITICAL, message: 'n1 is stuck: it stays in raft term 2, while the quorum is in term 3', row: 510c58754fc78800, manual: ['check its disk with `dmesg` and `iostat -x`'], code: !codes.Code STALE_RAFT_TERM, members: [n1]}]
+of_sources: [!health.Finding {check: stuck member, severity: !events.Severity CRITICAL, message: 'n1 is stuck: it stays in raft term 2, while the quorum is in term 3', row: 510c58754fc78800, code: !codes.Code STALE_RAFT_TERM, members: [n1]}]
 hashes: []
 plans: []
 refused_commands: []

@@ -96,7 +96,7 @@ incident: !incident.Incident
   findings: []
 endpoints: [!health.EndpointHealth {endpoint: 'http://etcd-0.etcd.etcdtui-489061.svc.cluster.local:2379', name: etcd-0, health: false, took: 3.9856, error: *id006}]
 skipped: []
-of_provider: [!health.Finding {check: drift, severity: !events.Severity WARNING, message: 'etcd-0 keeps failing (3 restarts, conflicting environment variable is shadowed by corresponding command-line flag (either unset environment variable or disable flag)): ETCD_DATA_DIR)', manual: [check its log], code: !codes.Code POD_FAILING, members: [etcd-0], is_observed: true}]
+of_provider: [!health.Finding {check: drift, severity: !events.Severity WARNING, message: 'etcd-0 keeps failing (3 restarts, conflicting environment variable is shadowed by corresponding command-line flag (either unset environment variable or disable flag)): ETCD_DATA_DIR)', code: !codes.Code POD_FAILING, members: [etcd-0], is_observed: true}]
 of_sources: []
 hashes: []
 plans: []

@@ -73,7 +73,7 @@ endpoints: [!health.EndpointHealth {endpoint: 'http://etcd-0.etcd.etcdtui-292f26
 skipped: []
 of_provider:
 - !health.Finding {check: drift, severity: !events.Severity WARNING, message: 'etcd-0 is Pending and cannot be scheduled: 0/1 nodes are available: pod has unbound immediate PersistentVolumeClaims. not found', manual: [give it a node and a volume that meet its demands], code: !codes.Code POD_NOT_STARTING, members: [etcd-0], is_observed: true}
-- !health.Finding {check: drift, severity: !events.Severity WARNING, message: PVC data-etcd-0 is not bound, manual: [check its events and StorageClass], code: !codes.Code PVC_UNBOUND, is_observed: true}
+- !health.Finding {check: drift, severity: !events.Severity WARNING, message: PVC data-etcd-0 is not bound, code: !codes.Code PVC_UNBOUND, is_observed: true}
 of_sources: []
 hashes: []
 plans: []

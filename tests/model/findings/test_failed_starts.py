@@ -125,9 +125,9 @@ def test_data_beside_is_named_only_if_no_member_serves():
     [
         (None, Start(version="3.5.0"), "install etcd 3.4.1 again"),
         (ALL_DOWN, Start(is_restored=True), "etcdtui restore SNAPSHOT"),
-        (None, Start(is_restored=True), "read the log"),
-        (None, Start(version="3.4.1"), "read the log"),
-        (None, Start(version="3.5.0", ready_at=NOW - 60), "read the log"),
+        (None, Start(is_restored=True), "repair what the error names"),
+        (None, Start(version="3.4.1"), "repair what the error names"),
+        (None, Start(version="3.5.0", ready_at=NOW - 60), "repair what the error names"),
     ],
 )
 def test_step_repeats_or_reverts_the_change_since_which_no_start_has_served(readings, failed, step):

@@ -13,6 +13,7 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.mounts import read_error
 from etcdtui.model.findings.rules import LIST_MEMBERS, READ_LOG, Trait, has_trait, rule_for
 from etcdtui.model.findings.safe_advice import RISKY_FIXES
+from etcdtui.model.findings.steps import step_for
 from etcdtui.model.health import Finding
 from etcdtui.model.state.availability import is_unreachable
 from etcdtui.model.text import sanitize
@@ -37,8 +38,8 @@ def with_certainty(incident: Incident, findings: Sequence[Finding]) -> tuple[Fin
         is_doubted = finding.certainty == "likely" or (doubts and has_trait(finding, Trait.OF_CLUSTER))
         if not is_doubted or len(safe) == len(finding.remedies):
             return finding
-        keep = "keep all data directories until the cause is confirmed; then diagnose again"
-        return replace(finding.offering(*safe), manual=(keep,))
+        keep = "keep all data directories until the cause is confirmed"
+        return replace(finding.offering(*safe), manual=(keep, step_for(finding.code, finding.members)))
 
     return tuple(map(gate, judged))
 

@@ -12,7 +12,6 @@ from etcdtui.model.findings.causes.differences import DATA_SETTINGS
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.leftovers import LIST_ARCHIVES
-from etcdtui.model.findings.metrics import SPEED_UP_DISK
 from etcdtui.model.findings.mounts import storage_of
 from etcdtui.model.health import Finding
 from etcdtui.model.state.events import Severity
@@ -59,7 +58,6 @@ def slow_disk(incident: Incident, row: EndpointRow) -> Cause | None:
         (row,),
         slow[0].message,
         "Requests wait for the disk until they time out, and leases expire. A restart does not help.",
-        (on_node(row.name, SPEED_UP_DISK),),
         explains=tuple(slow),
         verify=on_node(row.name, "run `iostat -x 1 5`"),
     )

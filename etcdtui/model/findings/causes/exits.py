@@ -14,6 +14,7 @@ from etcdtui.model.findings.causes.paths import describe_paths, paths_in
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.mounts import storage_of
 from etcdtui.model.findings.startup_errors import common_form
+from etcdtui.model.findings.steps import step_for
 from etcdtui.model.health import Remedy, Step
 from etcdtui.model.observed.evidence import LogTopic
 from etcdtui.model.settings.effective import split_urls
@@ -285,7 +286,7 @@ def _exited(incident: Incident, row: EndpointRow, error: str, *, can_succeed: bo
         (row,),
         f"{row.name} {'crashed' if has_crashed else 'failed to start'}: {error}",
         "" if can_succeed else "etcdtui sees no repair since this error.",
-        (step or _investigate(incident, row),),
+        (step or _general_repair(incident, row),),
         needs_restart=True,
         remedies=start_remedies(incident, row) if can_succeed else (),
         is_warning=not keeps_failing,
@@ -294,10 +295,8 @@ def _exited(incident: Incident, row: EndpointRow, error: str, *, can_succeed: bo
     )
 
 
-def _investigate(incident: Incident, row: EndpointRow) -> Step:
+def _general_repair(incident: Incident, row: EndpointRow) -> Step:
     """Return the step for an error that has no known repair, and that no visible change has caused."""
     if paths := paths_in(incident.exit_error(row)):
-        return on_node(row.name, f"check that {paths[0]} is complete, and that etcd's account can use it")
-    if others := incident.references(row):
-        return on_node(row.name, f"read the log up to this error, and compare with {others[0].name}")
-    return on_node(row.name, "read the log up to this error, and keep the data directory as it is")
+        return on_node(row.name, f"make {paths[0]} complete, and let etcd's account use it")
+    return step_for(Code.START_FAILED, [row.name])

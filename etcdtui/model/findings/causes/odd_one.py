@@ -283,7 +283,6 @@ def never_formed(incident: Incident, row: EndpointRow) -> Cause | None:
             ),
         ),
         explains=tuple(incident.problems("cluster ID")),
-        proof="the cluster IDs were compared",
     )
 
 
@@ -311,7 +310,6 @@ def other_member(incident: Incident, row: EndpointRow) -> Cause | None:
                     *incident.problems("membership", "network", "peer URLs"),
                     *incident.with_code(Code.CERTIFICATE_LACKS_ADVERTISED_NAME),
                 ),
-                proof="both have logged that member ID at their last start",
             )
     return None
 

@@ -127,7 +127,8 @@ def _is_second_fault(finding: Finding, root: Finding) -> bool:
     """Return whether a setting would still keep a member from starting after another one is corrected."""
     is_read = finding.code is Code.SETTING_BLOCKS_START and finding.is_observed
     return is_read and (
-        root.code is Code.SETTING_BREAKS_MEMBER or (root.is_observed and root.code is finding.code)
+        root.code in (Code.SETTING_BREAKS_MEMBER, Code.POD_CONTAINER_FAILS)
+        or (root.is_observed and root.code is finding.code)
     )
 
 

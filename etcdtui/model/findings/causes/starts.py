@@ -7,7 +7,6 @@ from etcdtui.model.findings.causes.differences import DATA_SETTINGS, since_good_
 from etcdtui.model.findings.causes.incident import Cause, Incident
 from etcdtui.model.findings.causes.search import Search
 from etcdtui.model.findings.codes import Code
-from etcdtui.model.findings.data_loss import RESTART_WATCHERS
 from etcdtui.model.health import Remedy
 from etcdtui.model.observed.facts import DAY
 from etcdtui.model.settings.values import is_same
@@ -35,7 +34,6 @@ def restored_snapshot(search: Search) -> Iterator[Cause]:
                 (),
                 f"an older snapshot was restored {duration(age)} ago: "
                 f"the revision fell from at least {start.earlier_revision} to {leader.revision}",
-                steps=(RESTART_WATCHERS,),
                 is_warning=True,
             )
             return

@@ -2,7 +2,6 @@
 
 from etcdtui.model.clues.logs import ONGOING_PERIOD, may_be_our_probe
 from etcdtui.model.cluster import EndpointRow, State
-from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
 from etcdtui.model.findings.causes.links import hangs, own_link
 from etcdtui.model.findings.codes import Code
@@ -59,10 +58,7 @@ def unknown(incident: Incident, row: EndpointRow) -> Cause | None:
         return None
     if node.peer_port_answers:
         text = f"{row.name} runs: its peer port answers, but its client URL does not ({row.reading.reason})"
-        step = (
-            f"connect with --ssh or --context, or check the log of {row.name} and the path to {row.endpoint}"
-        )
-        return Cause(Code.CLIENT_URL_SILENT, row.name, (row,), text, steps=(step,), is_warning=True)
+        return Cause(Code.CLIENT_URL_SILENT, row.name, (row,), text, is_warning=True)
     if row.node is None or not is_running(row) or client_link.failed is None:
         return None
     paths = [link for link in incident.links if link.source != link.target and row.name in link[:2]]
@@ -86,8 +82,5 @@ def unknown(incident: Incident, row: EndpointRow) -> Cause | None:
     error = frequent_error(incident, row)
     logged = f"; the most frequent error in its log is {error}" if error else ""
     text = f"{row.name} runs, but fails at the {first.failed} layer: {first.detail}{logged}"
-    read_log = on_node(row.name, "read etcd's log before you restart or replace anything")
     may_serve_others = client_link.failed is Layer.GRPC
-    return Cause(
-        Code.NOT_SERVING, str(first.failed), (row,), text, reason, (read_log,), is_warning=may_serve_others
-    )
+    return Cause(Code.NOT_SERVING, str(first.failed), (row,), text, reason, is_warning=may_serve_others)
