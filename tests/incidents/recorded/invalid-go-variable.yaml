@@ -3,7 +3,7 @@ expected:
   first: critical start-failed likely
   members:
   - n3
-  manual: on n3, read the log up to this error, and compare with n1; then run `etcdtui start n3`
+  manual: on n3, repair what the error names, or undo the last change; keep the data directory; then run `etcdtui start n3`
 
 incident: !incident.Incident
   state: !cluster.ClusterState

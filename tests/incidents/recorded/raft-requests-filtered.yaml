@@ -3,7 +3,7 @@ expected:
   first: critical not-serving likely
   members:
   - n3
-  manual: on n3, read etcd's log before you restart or replace anything
+  manual: on n3, repair what the error names, or undo the last change; keep the data directory
 
 incident: !incident.Incident
   state: !cluster.ClusterState
