@@ -6,14 +6,15 @@ from collections import deque
 
 from etcdtui.cli.commands.undelete import opened_file
 from etcdtui.cli.output.results import print_json
-from etcdtui.cli.output.table import MAX_KEY_PADDING, Heading, print_table
+from etcdtui.cli.output.table import MAX_KEY_PADDING, Heading, print_table, print_text
 from etcdtui.cli.session import readable
 from etcdtui.config.profiles import UiSettings
 from etcdtui.model.text import plural, sanitize, si_bytes
-from etcdtui.model.views.key_tree import Usage
+from etcdtui.model.unknown import Unknown
 from etcdtui.ops.shared.keys.names import to_bytes, to_text
 from etcdtui.providers.offline.snapshot_provider import SnapshotProvider
 from etcdtui.runtime.keys.browser import KeyReader
+from etcdtui.runtime.keys.space import SpaceReport, measure_space
 from etcdtui.runtime.session import Session
 lazy from etcdtui.cli.commands.launch import in_terminal
 lazy from etcdtui.ui.app import BrowserApp, run_console
@@ -36,27 +37,57 @@ def browse(args: argparse.Namespace) -> int:
 
 
 def space(args: argparse.Namespace) -> int:
-    """Read all values under a prefix and print the prefixes that use the most space."""
+    """Print the prefixes that use the most space, and explain the size of the database."""
     with contextlib.ExitStack() as stack:
-        results = deque(KeyReader(readable(args, stack)).space(to_bytes(args.prefix)), maxlen=1)
-    total, largest = (results[0].read, results[0].by_bytes) if results else (Usage(0, 0), [])
+        (report,) = deque(measure_space(KeyReader(readable(args, stack)), to_bytes(args.prefix)), maxlen=1)
     if args.output == "json":
-        prefixes = [
-            {"prefix": to_text(key), "keys": usage.keys, "bytes": usage.bytes} for key, usage in largest
-        ]
-        print_json({"prefix": args.prefix, "keys": total.keys, "bytes": total.bytes, "prefixes": prefixes})
+        print_json(_space_json(args.prefix, report))
         return 0
+
     rows = (
         (
-            sanitize(to_text(key)),
-            si_bytes(usage.bytes),
-            f"{100 * usage.bytes / max(1, total.bytes):.1f} %",
-            str(usage.keys),
+            sanitize(to_text(row.prefix)),
+            si_bytes(row.live.bytes),
+            "?" if row.history is None else si_bytes(row.history),
+            f"{100 * report.share(row):.1f} %",
+            str(row.live.keys),
         )
-        for key, usage in largest
+        for row in report.by_bytes
     )
-    if largest:
-        figures = (Heading(title, right=True) for title in ("size", "share", "keys"))
+    if report.by_bytes:
+        figures = (Heading(title, right=True) for title in ("live", "history", "share", "keys"))
         print_table(args, (Heading("prefix"), *figures), rows, max_padding=MAX_KEY_PADDING)
-    print(f"{si_bytes(total.bytes)} in {plural(total.keys, 'key')}")
+    print(f"{si_bytes(report.read.bytes)} in {plural(report.read.keys, 'key')}")
+    for note in report.notes:
+        print_text(args, note.labelled())
     return 0
+
+
+def _space_json(prefix: str, report: SpaceReport) -> dict[str, object]:
+    prefixes = [
+        {
+            "prefix": to_text(row.prefix),
+            "keys": row.live.keys,
+            "bytes": row.live.bytes,
+            "history": row.history,
+        }
+        for row in report.by_bytes
+    ]
+    database = None
+    if (measured := report.database) is not None:
+        contents = None if isinstance(measured.contents, Unknown) else measured.contents
+        database = {
+            "member": measured.member,
+            "size": measured.file.size,
+            "live": contents and contents.live,
+            "history": contents and contents.history,
+            "free": measured.file.free,
+        }
+    total = report.read
+    return {
+        "prefix": prefix,
+        "keys": total.keys,
+        "bytes": total.bytes,
+        "prefixes": prefixes,
+        "database": database,
+    }

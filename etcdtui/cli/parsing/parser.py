@@ -400,7 +400,7 @@ def _undelete(commands: Subparsers) -> None:
 
 
 def _keys(commands: Subparsers) -> None:
-    command = add_command(commands, "space", "list the prefixes whose keys use the most space")
+    command = add_command(commands, "space", "explain the size of the database, by prefix")
     command.examples = ("space /registry/ prod",)
     command.add_argument(
         "prefix",

@@ -22,6 +22,7 @@ from etcdtui.etcd.storage.database import (
     BRANCH,
     DAMAGED,
     LEAF,
+    File,
     Tree,
     UncachedFile,
     key_value_fields,
@@ -112,15 +113,10 @@ class SnapshotFile:
         self._stream.close()
 
     def _read(self) -> None:
-        top, _ = read_root(UncachedFile(self._stream))
-        keys = top.bucket(b"key")
-        meta = top.bucket(b"meta")
-        if keys is None or meta is None:
-            raise ValueError("it has no key bucket")
+        keys, compacted = _open_keys(UncachedFile(self._stream))
         self._tree = keys
         self._has_checksum = keys.file.size % BLOCK == _CHECKSUM_BYTES
-        compacted = (value[:8] for key, value, _ in meta.items() if key.endswith(b"CompactRev"))
-        self.compacted = max((int.from_bytes(revision) for revision in compacted), default=0)
+        self.compacted = compacted
         """The compacted revision. Earlier revisions are incomplete."""
         self._last = b""
         """The highest revision key that `_scan` has seen."""
@@ -234,6 +230,30 @@ class SnapshotFile:
         return KeyValue(
             fields.get(1, b""), fields.get(5, b""), *(fields.get(number, 0) for number in (2, 3, 4, 6))
         )
+
+
+def _open_keys(file: File) -> tuple[Tree, int]:
+    """Return the bucket of the keys, and the compacted revision."""
+    top, _ = read_root(file)
+    keys = top.bucket(b"key")
+    meta = top.bucket(b"meta")
+    if keys is None or meta is None:
+        raise ValueError("it has no key bucket")
+    compacted = (value[:8] for key, value, _ in meta.items() if key.endswith(b"CompactRev"))
+    return keys, max((int.from_bytes(revision) for revision in compacted), default=0)
+
+
+def stored_changes(file: File) -> tuple[int, Iterator[tuple[bytes, int, bool]]]:
+    """Return the compacted revision, and the changes in their order. Raises one of `DAMAGED`.
+
+    A change has its key, its size in the file, and whether it is a deletion.
+    """
+    keys, compacted = _open_keys(file)
+    return compacted, (
+        (key, _LEAF_ELEMENT.size + len(revision) + length, len(revision) == _DELETION or not length)
+        for _, page in _leaves(keys, [keys.root])
+        for key, revision, _, length in _changes(page)
+    )
 
 
 def _changes(page: bytes) -> list[tuple[bytes, bytes, int, int]]:

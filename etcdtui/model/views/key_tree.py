@@ -73,6 +73,9 @@ class UsageTree:
             self._bytes[prefix] += size
             prefix = child_of(key, prefix)
 
+    def of(self, prefix: bytes) -> Usage:
+        return Usage(self._keys[prefix], self._bytes[prefix])
+
     def biggest(self, count: int, *, by_keys: bool = False) -> list[tuple[bytes, Usage]]:
         """Return the largest prefixes, skipping a prefix if one child accounts for nearly all of it."""
         amounts = self._keys if by_keys else self._bytes
@@ -83,10 +86,7 @@ class UsageTree:
         significant = Counter(
             {prefix: n for prefix, n in amounts.items() if largest_child.get(prefix, 0) < 0.9 * n}
         )
-        return [
-            (prefix, Usage(self._keys[prefix], self._bytes[prefix]))
-            for prefix, _ in significant.most_common(count)
-        ]
+        return [(prefix, self.of(prefix)) for prefix, _ in significant.most_common(count)]
 
 
 class Writes(NamedTuple):

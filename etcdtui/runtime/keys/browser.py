@@ -20,7 +20,7 @@ from etcdtui.model.cluster import ClusterState, EndpointRow, State
 from etcdtui.model.kubernetes.objects import last_write
 from etcdtui.model.state.quorum import TRANSFER_LAG, raft_lag
 from etcdtui.model.text import sanitize
-from etcdtui.model.views.key_tree import Entry, Size, Usage, UsageTree, WriteCount, Writes, child_of
+from etcdtui.model.views.key_tree import Entry, Size, UsageTree, WriteCount, Writes, child_of
 from etcdtui.runtime.keys.cursor import SHORT_RANGE_KEYS, UNKNOWN, Cursor, Sizes, is_before
 from etcdtui.tasks import Tasks, on_timeout
 
@@ -75,16 +75,6 @@ class Found(NamedTuple):
     searched: int
     """Number of keys searched so far."""
     total: int
-
-
-class PrefixSpace(NamedTuple):
-    """Space used by the child prefixes of a prefix, based on the keys read so far."""
-
-    read: Usage
-    total: int
-    """Total number of keys, including unread ones."""
-    by_bytes: list[tuple[bytes, Usage]]
-    by_keys: list[tuple[bytes, Usage]]
 
 
 class KeyReader:
@@ -406,20 +396,14 @@ class KeyReader:
             matches = tuple(_entry(kv) for kv in page.keys if text in kv.value.lower())
             yield Found(matches, searched, searched + left)
 
-    def space(self, prefix: bytes) -> Iterator[PrefixSpace]:
-        """Yield progressive results on the child prefixes that use the most space. Reads all values."""
-        tree = UsageTree(prefix)
+    def sum_up(self, prefix: bytes, tree: UsageTree) -> Iterator[int]:
+        """Add all keys of a prefix to a tree. Yields their total number now and then, and at the end."""
         reported = time.monotonic()
         for page, total in _prefetched(self._pages(prefix, keys_only=False)):
             for kv in page.keys:
                 tree.add(kv.key, size_of(kv))
             if tree.total.keys >= total or time.monotonic() - reported > _PROGRESS_INTERVAL:
-                yield PrefixSpace(
-                    tree.total,
-                    total,
-                    tree.biggest(MAX_REPORTED_PREFIXES),
-                    tree.biggest(MAX_REPORTED_PREFIXES, by_keys=True),
-                )
+                yield total
                 reported = time.monotonic()
 
     # -- one key ---------------------------------------------------------------------------

@@ -1,5 +1,6 @@
 """Key space reports: space used by prefix, write rates by prefix, and a live watch."""
 
+import textwrap
 import time
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any, cast
@@ -15,8 +16,9 @@ from etcdtui.model.views.key_tree import Usage, Writes
 from etcdtui.model.views.stored_values import describe, is_secret
 from etcdtui.ops.actions.purge.actions import PURGE
 from etcdtui.ops.shared.keys.names import to_text
-from etcdtui.runtime.keys.browser import KeyReader, PrefixSpace, count_writes
+from etcdtui.runtime.keys.browser import KeyReader, count_writes
 from etcdtui.runtime.keys.change_log import ChangeLog, KeyChange
+from etcdtui.runtime.keys.space import PrefixSpace, SpaceReport, measure_space
 from etcdtui.runtime.session import Session
 from etcdtui.ui.console import Console
 from etcdtui.ui.rendering.key_preview import clock
@@ -85,7 +87,7 @@ class ReportList[T](ListScreen[T, None]):
             self._feed.stop()
 
 
-class SpaceScreen(ReportList[tuple[bytes, Usage]]):
+class SpaceScreen(ReportList[PrefixSpace]):
     """Shows which sub-prefixes of a prefix use the most space or contain the most keys."""
 
     TITLE_TEXT = "Space used"
@@ -96,42 +98,48 @@ class SpaceScreen(ReportList[tuple[bytes, Usage]]):
         super().__init__(reader, prefix)
         self.order = "bytes"
         self.descending = True
-        self._total = Usage(0, 0)
+        self._report = SpaceReport(Usage(0, 0), 0, [], [])
 
-    def columns(self) -> Sequence[ListColumn[tuple[bytes, Usage]]]:
-        def share(row: tuple[bytes, Usage]) -> float:
-            part = row[1]
-            whole = self._total
-            return part.keys / whole.keys if self.order == "keys" else part.bytes / whole.bytes
+    def columns(self) -> Sequence[ListColumn[PrefixSpace]]:
+        def share(row: PrefixSpace) -> float:
+            report = self._report
+            return row.live.keys / max(1, report.read.keys) if self.order == "keys" else report.share(row)
+
+        def history(row: PrefixSpace) -> str:
+            return "?" if row.history is None else si_bytes(row.history)
 
         return (
-            ListColumn("bytes", "bytes", 7, lambda r: si_bytes(r[1].bytes), order=share, right=True),
+            ListColumn("bytes", "bytes", 7, lambda r: si_bytes(r.bytes), order=share, right=True),
+            ListColumn("history", "history", 8, history, order=lambda r: r.history or 0, right=True),
             ListColumn("share", "share", 6, lambda r: f"{share(r):.1%}", order=share, right=True),
-            ListColumn("keys", "keys", 9, lambda r: f"{r[1].keys:,}", order=share, right=True),
-            ListColumn("prefix", "prefix", 20, lambda r: key_name(r[0])),
+            ListColumn("keys", "keys", 9, lambda r: f"{r.live.keys:,}", order=share, right=True),
+            ListColumn("prefix", "prefix", 20, lambda r: key_name(r.prefix)),
         )
 
-    def key_of(self, item: tuple[bytes, Usage]) -> str:
-        return to_text(item[0])
+    def key_of(self, item: PrefixSpace) -> str:
+        return to_text(item.prefix)
 
-    def actions(self) -> Sequence[ListAction[tuple[bytes, Usage]]]:
+    def actions(self) -> Sequence[ListAction[PrefixSpace]]:
         return (ListAction("D", "purge", on_list=self._purge, changes=True),)
 
     def _purge(self) -> None:
         """Purge the selected prefix, or the report's own if it has none below it."""
         if (row := self.selected) is not None:
-            purge_prefix(self.console, self.session, row[0])
-        elif self._total.keys and not (self.items or self.status):
+            purge_prefix(self.console, self.session, row.prefix)
+        elif self._report.read.keys and not (self.items or self.status):
             purge_prefix(self.console, self.session, self._key)
 
     def action_reload(self) -> None:
-        self._stream("reading", lambda _: self._reader.space(self._key), self._show)
+        self._stream("reading", lambda _: measure_space(self._reader, self._key), self._show)
 
-    def _show(self, space: PrefixSpace) -> None:
-        self._total = read = space.read
-        of = f" of {space.total:,}" if read.keys < space.total else ""
-        self.notes = [(Span(f"{si_bytes(read.bytes)} in {read.keys:,}{of} keys", "dim"),)]
-        self.show_items(list(dict([*space.by_bytes, *space.by_keys]).items()))
+    def _show(self, report: SpaceReport) -> None:
+        self._report = report
+        read = report.read
+        of = f" of {report.total:,}" if read.keys < report.total else ""
+        texts = (f"{si_bytes(read.bytes)} in {read.keys:,}{of} keys", *(n.sentence() for n in report.notes))
+        width = max(20, self.app.size.width - 4)
+        self.notes = [(Span(line, "dim"),) for text in texts for line in textwrap.wrap(text, width)]
+        self.show_items(list(dict.fromkeys((*report.by_bytes, *report.by_keys))))
 
     def action_next_order(self) -> None:
         """Toggle between sorting by size and by key count."""

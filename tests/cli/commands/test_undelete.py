@@ -391,11 +391,13 @@ def test_long_key_does_not_pad_the_other_rows(store: Store, capsys: pytest.Captu
 def test_space_lists_the_largest_prefixes(store: Store, capsys: pytest.CaptureFixture[str]) -> None:
     for number in range(5):
         store.api.put(b"/big/%d" % number, bytes(1000), 5)
+    store.api.compact(store.api.status(20).revision, 20, physical=True)
     assert main(["space", "/", "--endpoints", store.cluster.urls[0], "-o", "json"]) == 0
     result = json.loads(capsys.readouterr().out)
+    assert result.pop("database")["live"] > result["bytes"]
     assert result == {
         "prefix": "/", "keys": 6, "bytes": 5 * 1006 + 7,
-        "prefixes": [{"prefix": "/big/", "keys": 5, "bytes": 5 * 1006}],
+        "prefixes": [{"prefix": "/big/", "keys": 5, "bytes": 5 * 1006, "history": 0}],
     }  # fmt: skip
     assert main(["space", "/big", "--endpoints", store.cluster.urls[0]]) == 0
     assert "5.0 kB in 5 keys" in capsys.readouterr().out

@@ -18,6 +18,7 @@ from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.keys import browser, preview
 from etcdtui.runtime.keys.browser import KeyReader, count_writes, was_compacted
 from etcdtui.runtime.keys.preview import Previewer
+from etcdtui.runtime.keys.space import measure_space
 from etcdtui.runtime.session import Session
 from tests.model.views.samples import POD
 from tests.support.etcd import EtcdCluster, running
@@ -113,7 +114,7 @@ def test_reader_stays_at_one_revision_until_it_is_compacted(session: Session, ap
 def test_search_and_space_report_cover_all_keys(session: Session) -> None:
     entries = list(KeyReader(session).search(b"/registry/", b"/object-000123"))
     assert sum(len(part.entries) for part in entries) == 10 and entries[-1].searched == KEYS
-    *_, space = KeyReader(session).space(b"/registry/")
+    *_, space = measure_space(KeyReader(session), b"/registry/")
     assert space.read.keys == space.total == KEYS
     assert space.by_keys[0][0] == b"/registry/events/" and space.by_bytes[0][1].keys == KEYS // 2
 

@@ -2,11 +2,8 @@
 
 from dataclasses import replace
 
-from etcdtui.debug_log import suppress
-from etcdtui.errors import AlreadyDone, CannotPlan, EtcdtuiError, UsageError
-from etcdtui.etcd.kubernetes import COMPACTION_KEY
+from etcdtui.errors import AlreadyDone, CannotPlan, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, revision_at
-from etcdtui.model.findings.settings import compaction_flaw
 from etcdtui.model.notes import Note, Topic, effect, suggestion, task
 from etcdtui.model.settings.values import QUOTA
 from etcdtui.model.state.space import (
@@ -38,6 +35,7 @@ from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.engine.plan import Plan, Step, all_args, guarded_like, wait_step
 from etcdtui.ops.shared.backups.save_snapshot import status_of
 from etcdtui.ops.shared.maintenance import steps as maintenance_steps
+from etcdtui.ops.shared.maintenance.auto_compaction import TURN_ON, nodes_without_compaction
 from etcdtui.ops.shared.maintenance.compare import compare_step
 from etcdtui.ops.shared.maintenance.executors import running_quota
 from etcdtui.ops.shared.rolling.options import pause_option
@@ -447,24 +445,12 @@ def _require_usable_quota(request: Request, assumed_quota: int | None) -> None:
 
 def _recurrence_warning(request: Request, row: EndpointRow) -> tuple[Note, ...]:
     """Warn that the alarm will return, unless etcd or Kubernetes is known to compact the store."""
-    provider = request.provider
-    cause = "if nothing compacts the store"
-    # Only the leader compacts, and any voter can become the leader.
-    nodes = [voter.node.name for voter in request.state.voters if voter.node is not None]
-    with suppress(EtcdtuiError):
-        if request.reader and request.reader(row.endpoint).get(COMPACTION_KEY, CALL_TIMEOUT):
-            return ()
-    with suppress(EtcdtuiError):
-        if request.reader and nodes and provider.inspector.node_config is not None:
-            flaws = {node: compaction_flaw(provider.inspector.node_config(node).settings) for node in nodes}
-            if set(flaws.values()) == {""}:
-                return ()
-            if broken := [node for node in nodes if flaws[node]]:
-                cause = f"because auto-compaction is off on {sanitize(', '.join(broken))}"
-    command = Command.action(
-        "settings set", settings=("auto-compaction-mode=periodic", "auto-compaction-retention=1h")
-    )
-    return (task(f"the alarm will return {cause}", command),)
+    reader = request.reader
+    off = reader and nodes_without_compaction(request.provider, request.state, lambda: reader(row.endpoint))
+    if off == []:
+        return ()
+    cause = f"because auto-compaction is off on {name_list(off)}" if off else "if nothing compacts the store"
+    return (task(f"the alarm will return {cause}", TURN_ON),)
 
 
 class FreeSpaceOptions(PauseOption, QuotaOption, SnapshotOption):

@@ -1,24 +1,21 @@
 """The things that can be compared: a node's files, a snapshot, and the cluster that serves."""
 
 import contextlib
-import tempfile
 import zlib
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import replace
 from functools import cached_property, partial
 from typing import IO
 
-from etcdtui import paths
-from etcdtui.errors import EtcdError, NodeError, NotReadable, Refused, os_errors
+from etcdtui.errors import EtcdError, NodeError, NotReadable, Refused
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.storage.database import BLOCK, CHUNK, File, UncachedFile, read_database, read_root
 from etcdtui.model.cluster import EndpointStatus
-from etcdtui.model.state.space import time_for
-from etcdtui.model.text import si_bytes
 from etcdtui.model.unknown import ABSENT, PRESENT, Presence, Unknown
 from etcdtui.providers.offline.data_dir import DATABASE, DataFiles, StoredData
+from etcdtui.providers.offline.download import downloaded, snapshot_of
 from etcdtui.providers.offline.raft_log import LogEntry
 from etcdtui.providers.offline.recent_writes import (
     DataCopy,
@@ -26,11 +23,9 @@ from etcdtui.providers.offline.recent_writes import (
     read_committed,
     read_sample,
 )
-from etcdtui.providers.progress import report_progress
 
 READ_TIMEOUT = 8.0
 _PART_BYTES = 4 << 20
-_SNAPSHOT_TIMEOUT = 120.0
 _HAS_V2_KEYS = "it may have v2 keys, which are in no database"
 
 
@@ -131,7 +126,7 @@ class Directory(Store):
 
     @contextlib.contextmanager
     def database(self) -> Iterator[File]:
-        with self._files() as files, _downloaded(self._read_database(files), self.size) as file:
+        with self._files() as files, downloaded(self._read_database(files), self.size) as file:
             yield file
 
     def _read_database(self, files: DataFiles) -> Iterator[bytes]:
@@ -273,20 +268,4 @@ class Serving(Store):
             return _HAS_V2_KEYS
 
     def database(self) -> AbstractContextManager[File]:
-        size = self.size
-        return _downloaded(self.api.snapshot(_SNAPSHOT_TIMEOUT + time_for(size)), size)
-
-
-@contextlib.contextmanager
-def _downloaded(chunks: Iterable[bytes], size: int) -> Iterator[File]:
-    """Yield a file without a name, so that a kill leaves no keys behind. /tmp is often in memory."""
-    folder = paths.cache_dir()
-    with os_errors(NodeError, folder, f"the comparison needs {si_bytes(size)} there"):
-        folder.mkdir(parents=True, exist_ok=True, mode=0o700)
-        with tempfile.TemporaryFile(dir=folder) as stream:
-            for chunk in chunks:
-                stream.write(chunk)
-                if size > _PART_BYTES:
-                    report_progress(f"comparing all keys: reading {si_bytes(size)}", stream.tell(), size)
-            stream.flush()
-            yield UncachedFile(stream)
+        return snapshot_of(self.api, self.size)

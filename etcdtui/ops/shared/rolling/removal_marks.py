@@ -4,14 +4,11 @@ etcd 3.5.36 marks current members as removed if it replays their joins on a data
 starts 3.6 on such a database tells the others that they were removed, and they exit.
 """
 
-import tempfile
-
-from etcdtui.errors import EtcdtuiError, NodeError, os_errors
-from etcdtui.etcd.storage.database import DAMAGED, Database, UncachedFile, read_database
+from etcdtui.errors import EtcdtuiError
+from etcdtui.etcd.storage.database import DAMAGED, Database, read_database
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.releases.upgrade import lowest
 from etcdtui.model.releases.versions import minor_version
-from etcdtui.model.state.space import time_for
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.model.waivers import Risk
@@ -19,12 +16,10 @@ from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
 from etcdtui.ops.engine.answers import Refusal, refusal_of
 from etcdtui.ops.engine.node_data import read_data
 from etcdtui.ops.engine.preconditions import Answers, Facts
-from etcdtui.ops.shared.backups.snapshots import directory_for
 from etcdtui.ops.shared.rolling.version_change import target_version
 from etcdtui.providers.offline.data_dir import StoredData
+from etcdtui.providers.offline.download import snapshot_of
 from etcdtui.suggestions import Command
-
-_TRANSFER_TIMEOUT = 600.0
 
 
 def check_removal_marks(facts: Facts) -> Answers:
@@ -68,21 +63,14 @@ def _has_run_36(state: ClusterState, node: str) -> bool:
 
 
 def _streamed_database(facts: Facts, node: str) -> Database | Unknown:
-    """Read a member's database through etcd's API, which needs neither a shell nor access to its files."""
     row = facts.state.row_of_node(node)
     reader = facts.request.reader
     if row is None or (status := row.reading.answer) is None or reader is None:
         return Unknown("its member does not respond")
 
-    # /tmp is often small and in memory. A file without a name leaves no keys behind, even after a crash.
-    directory = directory_for(facts.state.name)
     try:
-        with os_errors(NodeError, f"{directory}: cannot be written"):
-            directory.mkdir(parents=True, exist_ok=True, mode=0o700)
-            with tempfile.TemporaryFile(dir=directory) as file:
-                file.writelines(reader(row.endpoint).snapshot(_TRANSFER_TIMEOUT + time_for(status.db_size)))
-                file.flush()
-                return read_database(UncachedFile(file))
+        with snapshot_of(reader(row.endpoint), status.db_size) as file:
+            return read_database(file)
     except EtcdtuiError as error:
         return Unknown(error.message)
     except DAMAGED as error:
