@@ -10,7 +10,6 @@ from etcdtui.cli.output.table import MAX_KEY_PADDING, Heading, print_table, prin
 from etcdtui.cli.session import readable
 from etcdtui.config.profiles import UiSettings
 from etcdtui.model.text import plural, sanitize, si_bytes
-from etcdtui.model.unknown import Unknown
 from etcdtui.ops.shared.keys.names import to_bytes, to_text
 from etcdtui.providers.offline.snapshot_provider import SnapshotProvider
 from etcdtui.runtime.keys.browser import KeyReader
@@ -75,14 +74,7 @@ def _space_json(prefix: str, report: SpaceReport) -> dict[str, object]:
     ]
     database = None
     if (measured := report.database) is not None:
-        contents = None if isinstance(measured.contents, Unknown) else measured.contents
-        database = {
-            "member": measured.member,
-            "size": measured.file.size,
-            "live": contents and contents.live,
-            "history": contents and contents.history,
-            "free": measured.file.free,
-        }
+        database = {"member": measured.member, "size": measured.file.size, **measured.parts()._asdict()}
     total = report.read
     return {
         "prefix": prefix,

@@ -28,6 +28,18 @@ class Contents(NamedTuple):
     """The revision of the last compaction; 0 if there was none."""
 
 
+class Parts(NamedTuple):
+    """The bytes of a database file, which add up to its size. None if a part is unknown."""
+
+    live: int | None = None
+    history: int | None = None
+    overhead: int | None = None
+    free: int | None = None
+
+
+_PART_NAMES = ("live keys", "history", "page overhead", "free pages")
+
+
 class DatabaseSpace(NamedTuple):
     member: str
     file: Space
@@ -35,17 +47,16 @@ class DatabaseSpace(NamedTuple):
     not_compacting: Sequence[str] | None
     """The nodes on which auto-compaction is off; None if that is unknown."""
 
-    def parts(self) -> dict[str, int]:
-        """Return the parts of the file, which add up to its size."""
-        file = self.file
+    def parts(self) -> Parts:
+        size, in_use = self.file.size, self.file.in_use
         if isinstance(self.contents, Unknown):
-            parts = {"in use": file.max_in_use}
-        else:
-            parts = {"live keys": self.contents.live, "history": self.contents.history}
-            if file.in_use is not None:
-                parts["page overhead"] = max(0, file.in_use - sum(parts.values()))
-        rest = "free pages and overhead" if file.in_use is None else "free pages"
-        return parts | {rest: max(0, file.size - sum(parts.values()))}
+            return Parts(free=self.file.free)
+
+        live, history = self.contents.live, self.contents.history
+        if in_use is None:
+            return Parts(live, history)
+        overhead = max(0, in_use - live - history)
+        return Parts(live, history, overhead, max(0, size - live - history - overhead))
 
     def notes(self, state: ClusterState, turn_on: Command | None) -> Iterator[Note]:
         """Yield the explanation. The last note says how to get the space back.
@@ -53,8 +64,10 @@ class DatabaseSpace(NamedTuple):
         Args:
             turn_on: the command that turns on auto-compaction, if the cluster's settings can be changed.
         """
-        parts = ", ".join(f"{si_bytes(size)} {name}" for name, size in self.parts().items())
-        yield effect(f"the database of {sanitize(self.member)} has {si_bytes(self.file.size)}: {parts}")
+        named = zip(_PART_NAMES, self.parts(), strict=True)
+        parts = ", ".join(f"{si_bytes(size)} {name}" for name, size in named if size is not None)
+        whole = f"the database of {sanitize(self.member)} has {si_bytes(self.file.size)}"
+        yield effect(f"{whole}: {parts}" if parts else whole)
         if isinstance(self.contents, Unknown):
             yield unchecked("how much of it is history", self.contents.reason)
         elif self._is_worth(self.contents.history):

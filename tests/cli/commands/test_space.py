@@ -42,7 +42,8 @@ def test_history_of_overwritten_and_deleted_keys_is_counted_and_comes_back(api, 
     rows = [(row["prefix"], row["keys"], round(row["history"] / MB, 1)) for row in result["prefixes"]]
     assert rows == [("/state/", 1, 4.0), ("/queue/", 0, 2.5), ("/jobs/", 2, 0.0)]
     database = result["database"]
-    assert database["live"] + database["history"] + database["free"] == pytest.approx(database["size"], 0.02)
+    assert [round(database[part] / MB, 1) for part in ("live", "history")] == [3.0, 6.5]
+    assert sum(database[part] for part in ("live", "history", "overhead", "free")) == database["size"]
     assert not list((tmp_path / "cache/etcdtui").iterdir())
 
     text = space(api, capsys)
