@@ -136,6 +136,7 @@ from etcdtui.ops.shared.maintenance.checks import (
 )
 from etcdtui.ops.shared.nodes.comeback import check_comeback
 from etcdtui.ops.shared.nodes.growth import check_growth
+from etcdtui.ops.shared.nodes.last_use import check_last_use
 from etcdtui.ops.shared.nodes.proposed import show_proposals
 from etcdtui.ops.shared.nodes.remaining_steps import (
     check_election,
@@ -235,6 +236,7 @@ PRECONDITIONS = (
     Precondition(HasDiskSpace.check, (StageRestore,), check_restore_space, Repeat.NEVER),
     Precondition(HasDiskSpace.check, (PrepareNode, Defragment), check_database_space),
     Precondition(QuorumAfterLoss.check, (StopNode, StopAll), check_stops, Repeat.NEVER),
+    Precondition("used-last", (StartNode,), check_last_use, Repeat.NEVER, is_slow=_always),
     Precondition("remembered-command", (StartNode,), check_remembered_commands,
                  Repeat.NEVER, is_slow=_always),
     Precondition("remembered-command", _START_PROCESS, check_secrets, Repeat.NEVER),

@@ -252,9 +252,13 @@ def plan_destroy(request: Request) -> Plan:
     steps = tuple(_removal_step(step, no_other_cluster, NameTyped()) for step in teardown)
     _refuse_other_clusters(no_other_cluster, request.state)
     name = sanitize(request.state.name)
-    fate = "delete" if data == DELETE else "archive"
     data_notes = [note for step in teardown for note in step.data_notes]
-    stored = "PVCs" if data_notes else "data"
+    if data == DELETE:
+        fate = f"delete its {'PVCs' if data_notes else 'data'}"
+    elif request.provider.orchestration is not None:
+        fate = "leave only the data that is on PVCs"
+    else:
+        fate = "archive its data"
     later = provider.additional_nodes()
     count = plural(len(provider.member_names()) + len(later), "member")
     too = f"members added later are removed too, their nodes decommissioned: {sanitize(', '.join(later))}"
@@ -262,7 +266,7 @@ def plan_destroy(request: Request) -> Plan:
     advice = "" if request.provider.orchestration else ": save a snapshot first if you may need the data"
     effects = (
         *(note for note in data_notes if note.kind is NoteKind.WARNING),
-        effect(f"remove cluster {name} ({count}) and {fate} its {stored}", topic=Topic.LOSS),
+        effect(f"remove cluster {name} ({count}) and {fate}", topic=Topic.LOSS),
         *(note for note in data_notes if note.kind is not NoteKind.WARNING),
         *((too,) if later else ()),
         *_unknown_nodes(request.state),

@@ -11,15 +11,13 @@ from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.preconditions import Answers, Facts, optional
-from etcdtui.ops.shared.nodes.last_use import check_last_use, gets_other_data
+from etcdtui.ops.shared.nodes.last_use import gets_other_data
 from etcdtui.suggestions import Option
 from etcdtui.tasks import parallel
 
 
 def check_remembered_commands(facts: Facts) -> Answers:
     """Give the age of each remembered command, and refuse if its host shows a later run that differs."""
-    yield from check_last_use(facts)
-
     hosts = facts.provider.host_access
     if hosts is None or gets_other_data(facts.plan):
         return
