@@ -530,7 +530,8 @@ def cause_of(finding: Finding) -> str:
     """Return the cause of a problem in a sentence; empty for a consequence of another finding."""
     if finding.severity in (Severity.OK, Severity.NOT_CHECKED) or finding.follows:
         return ""
-    return finding.cause or ("" if finding.note else _BY_NAME.get(finding.check, _NO_RULE).cause)
+    usual = "" if finding.note else _BY_NAME.get(finding.check, _NO_RULE).cause
+    return finding.cause or (usual and f"Possible cause: {usual}")
 
 
 def manual_of(finding: Finding, target: Sequence[str] = ()) -> str:

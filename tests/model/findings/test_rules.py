@@ -32,8 +32,8 @@ def test_every_check_has_a_rule() -> None:
     assert names - OWN <= {rule.name for rule in RULES}
 
 
-def test_every_proof_belongs_to_a_rule() -> None:
-    assert proofs.PROOFS.keys() <= {rule.name for rule in RULES}
+def test_every_proof_belongs_to_a_rule_or_a_code() -> None:
+    assert proofs.PROOFS.keys() <= {*Code, *(rule.name for rule in RULES)}
 
 
 def test_detectors_run_once_in_the_order_of_their_table() -> None:

@@ -29,7 +29,7 @@ def interrupted_move(incident: Incident, row: EndpointRow) -> Cause | None:
         "latch",
         (row,),
         f"{row.name} cannot start: etcdtui was interrupted while it moved the WAL",
-        f"Nothing is lost. The directory {latch} keeps etcd from starting on half of its data.",
+        f"The directory {latch} keeps etcd from starting on half of its data.",
         (f"resume or undo that plan, or else follow {latch}/README",),
         remedies=(Remedy("start-node", row.key),) if can_start else (),
         proof=f"{latch} is a directory",

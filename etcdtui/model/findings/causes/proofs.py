@@ -36,14 +36,15 @@ def deliberate_stop(incident: Incident, finding: Finding, row: EndpointRow) -> s
     return ""
 
 
-def lost_data(incident: Incident, _finding: Finding, row: EndpointRow) -> str:
+def lost_data(incident: Incident, finding: Finding, row: EndpointRow) -> str:
     node = incident.node(row)
     if node.data is None:
         # A diagnosis creates no helper pod, so only etcd itself reads the volume of a failing pod.
         proof = still_fails(incident, row) if node.is_pod else ""
         return proof and f"{proof}; the volume was not read"
     if not node.data.member_id:
-        return f"{incident.settings(row).get('data-dir') or 'its data directory'} has no member data"
+        data_dir = incident.settings(row).get("data-dir") or "its data directory"
+        return "" if finding.is_observed else f"{data_dir} has no member data"
     acknowledged = ACKNOWLEDGED.search(node.exit_error)
     leader = _leader(incident)
     if leader is None and acknowledged and node.data.raft_index < int(acknowledged[1]):

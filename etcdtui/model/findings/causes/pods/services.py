@@ -91,7 +91,6 @@ def _flaws(incident: Incident, row: EndpointRow, pod: Pod, host: str, *, has_fai
             steps,
             needs_restart=edits,
             explains=tuple(incident.with_code(Code.POD_NAMES_UNRESOLVED)),
-            proof="the names were compared with the StatefulSet, its Service and the cluster domain",
         )
 
     if not pod.uses_cluster_dns:
@@ -185,11 +184,10 @@ def earlier_address(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | N
         "pod address",
         (row,),
         f"the member list has {listed.url} for {row.name}, but its pod now has the address {pod.address}",
-        "Each new pod gets another address. The data on the volumes is intact.",
+        "Each new pod gets another address.",
         steps if pod.keeps_data else (update,),
         explains=tuple(incident.problems("peer URLs")),
         is_warning=incident.serves(row),
-        proof="the pod's address was compared with the member list",
     )
 
 
@@ -218,9 +216,8 @@ def client_service(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | No
             service.name,
             (),
             f"Service {service.name} {flaw}",
-            "etcd works, but clients that use this Service cannot connect.",
+            "Clients that use this Service cannot connect.",
             (f"in Service {service.name} ({manifest.kubectl('edit', 'service', service.name)}), set {edit}",),
             is_warning=True,
-            proof="the Service was compared with the pods",
         )
     return None
