@@ -58,7 +58,7 @@ def pod_state(pod: Json, container: str) -> PodState:
             deleted_at=deleted_at,
             node_problem=problem,
         )
-    current = container_status.get("state") or {}
+    current = _container_now(pod, container)
     state, summary = _container_state(current, phase, status)
     if state is RunState.FAILED:
         phase = "exited" if "terminated" in current else f"{phase} {status.get('reason') or ''}".strip()
@@ -119,6 +119,15 @@ def _container_status(pod: Json, container: str) -> Json:
     return next((status for status in statuses if status.get("name") == container), {})
 
 
+def _container_now(pod: Json, container: str) -> Json:
+    """Return a container's state. The error about a stop's image name outlasts that name for a moment."""
+    state: Json = _container_status(pod, container).get("state") or {}
+    message = str((state.get("waiting") or {}).get("message") or "")
+    is_about_halt = HALTED_SUFFIX in message  # text of Kubernetes
+    is_outdated = is_about_halt and not image_of(pod, container).endswith(HALTED_SUFFIX)
+    return {"waiting": {}} if is_outdated else state
+
+
 def _container_state(state: Json, phase: str, status: Json) -> tuple[RunState, str]:
     if "running" in state:
         return RunState.RUNNING, phase
@@ -156,7 +165,7 @@ def waiting_reason(pod: Json, container: str) -> str:
     for condition in (pod.get("status") or {}).get("conditions") or ():
         if (condition.get("type"), condition.get("status")) == ("PodScheduled", "False"):
             return str(condition.get("reason") or "Unschedulable")
-    state = _container_status(pod, container).get("state") or {}
+    state = _container_now(pod, container)
     return str((state.get("waiting") or {}).get("reason") or "")
 
 
