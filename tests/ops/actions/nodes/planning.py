@@ -6,7 +6,7 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.providers.offline.data_dir import StoredData
 from tests.ops.shared.nodes.disks import Disks
-from tests.ops.worlds import CLUSTER, PlanningProvider
+from tests.ops.worlds import CLUSTER, OrchestratedProvider, PlanningProvider, shown
 from tests.support.fake import FakeProvider
 
 
@@ -37,3 +37,16 @@ def planned(state: ClusterState, provider: Disks) -> Plan:
 
 def order(plan: Plan) -> list[str | None]:
     return [step.args.get("node") for step in plan.steps]
+
+
+class Together(OrchestratedProvider):
+    """A provider whose pods all start with one call. Only some pods' data can be inspected."""
+
+    def __init__(self, blocked: str = "", **held: StoredData | None) -> None:
+        self.inspect_data, self.blocked = Disks(**held).inspect_data, blocked
+
+    def start_blocked_reason(self) -> str:
+        return self.blocked
+
+    def plan_start_all(self):
+        return shown("replicas 3")

@@ -13,16 +13,14 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Mode, Plan
 from etcdtui.ops.shared.nodes.data_checks import StartCheck, check_votes
 from etcdtui.providers.offline.data_dir import StoredData, find_gap
-from tests.ops.actions.nodes.planning import disk, disks, order, planned
+from tests.ops.actions.nodes.planning import Together, disk, disks, order, planned
 from tests.ops.reviews import review, reviewed
 from tests.ops.shared.nodes.disks import Disks, unlisted
 from tests.ops.worlds import (
-    OrchestratedProvider,
     answer,
     member,
     node,
     picture,
-    shown,
     silent,
     simple,
     url,
@@ -161,19 +159,6 @@ def test_starting_one_node_cannot_elect_a_leader_with_stale_data(
             "n2 could elect a leader that lacks acknowledged writes: of the raft log"
         )
         assert (check.hint, check.overridable) == (problem, True)
-
-
-class Together(OrchestratedProvider):
-    """A provider whose pods all start with one call. Only some pods' data can be inspected."""
-
-    def __init__(self, blocked: str = "", **held: StoredData | None) -> None:
-        self.inspect_data, self.blocked = Disks(**held).inspect_data, blocked
-
-    def start_blocked_reason(self) -> str:
-        return self.blocked
-
-    def plan_start_all(self):
-        return shown("replicas 3")
 
 
 def together(state: ClusterState, provider: Together, mode: Mode = Mode.FRESH) -> Plan:

@@ -10,8 +10,7 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.records.last_seen import remember
 from etcdtui.ops.shared.statefulset.last_used import check_volumes_used_last
 from etcdtui.providers.offline.data_dir import StoredData
-from tests.ops.actions.nodes.planning import disk, disks, planned
-from tests.ops.actions.nodes.test_start_all import Together
+from tests.ops.actions.nodes.planning import Together, disk, disks, planned
 from tests.ops.reviews import reviewed, with_reader
 from tests.ops.worlds import answer, picture, simple, url
 
