@@ -114,7 +114,8 @@ def retention_clues(facts: ClusterFacts) -> Iterator[Clue]:
 
     for value, names in members.items():
         effect = "a watch that resumes from an older revision is canceled as compacted"
-        yield Clue(ClueKind.SETTING, tuple(names), f"auto-compaction-retention is only {value}: {effect}")
+        text = f"auto-compaction-retention is only {value}: {effect}"
+        yield Clue(ClueKind.SETTING, tuple(names), text, affects_clients=True)
 
 
 def setting_clues(facts: ClusterFacts, evidence: Evidence) -> Iterator[Clue]:

@@ -57,12 +57,14 @@ class Clue(NamedTuple):
     changes: tuple[StartChange, ...] = ()
     is_minor: bool = False
     """Whether it has stopped, is not new, or is a usual consequence of other problems."""
+    affects_clients: bool = False
 
     @property
     def is_news(self) -> bool:
-        """Whether it reports a restart, an election or a refused call. A page without a problem has all."""
+        """Whether clients can notice it, such as an election. A page without a problem has all news."""
         is_plain_start = self.kind is ClueKind.START and not self.changes
-        return is_plain_start or self.kind in (ClueKind.RESTART, ClueKind.ELECTION, ClueKind.REQUESTS)
+        is_event = self.kind in (ClueKind.RESTART, ClueKind.ELECTION, ClueKind.REQUESTS)
+        return is_plain_start or is_event or self.affects_clients
 
     def line(self, now: float, *, whole: bool = False) -> str:
         """Return it as in ``n1, n2 logged 12 times, 5m00s to 2s ago: text``."""

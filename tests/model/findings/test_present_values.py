@@ -99,4 +99,4 @@ def test_alarm_has_the_sizes_and_is_only_disarmed_if_all_have_room(sizes, remedy
 @pytest.mark.parametrize(("retention", "is_shown"), [("30s", True), ("5m", False), ("8", False), ("", False)])
 def test_short_retention_is_evidence(retention, is_shown):
     facts = incident(settings={"auto-compaction-retention": retention}).facts
-    assert any(retention_clues(facts)) == is_shown
+    assert any(clue.is_news for clue in retention_clues(facts)) == is_shown

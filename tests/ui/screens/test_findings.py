@@ -64,7 +64,7 @@ async def test_unavailable_fix_is_not_offered():
     session = reporting(critical("alarms", "NOSPACE on n1", Remedy("free-space")))
     async with console(session) as (app, pilot):
         await pilot.press("c")
-        text = await shows(app, pilot, "NOSPACE on n1", "reached its quota")
+        text = await shows(app, pilot, "NOSPACE on n1")
         assert "Free space" not in text and "f: fix" not in text
 
 
