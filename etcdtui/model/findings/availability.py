@@ -281,8 +281,6 @@ def _not_responding(state: ClusterState, row: EndpointRow) -> Finding:
         text = f"the status of {text}"
         note = note or ("" if cause else "etcdtui could not poll it. It may still serve other clients.")
     manual = _regain(state, row) if row.state is State.DOWN else ()
-    if row.state is State.UNKNOWN:
-        manual = ("repair the route, the login or the TLS settings; if it is only slow, raise --timeout",)
     if row.routine_text:
         text = f"{name} is {row.routine_text}"
     if row.routine_text and candidates:

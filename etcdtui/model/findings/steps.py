@@ -46,8 +46,10 @@ _BY_STEP: dict[Step, tuple[Code, ...]] = {
         (Code.VOTERS_SHARE_MACHINE,),
     # Members that do not serve.
     "start etcd on the members that are missing, or bring their machines or their network back":
-        (Code.MEMBER_DOWN, Code.MEMBER_WAITING, Code.MEMBER_NEVER_STARTED, Code.MEMBER_WITHOUT_NODE,
+        (Code.MEMBER_WAITING, Code.MEMBER_NEVER_STARTED, Code.MEMBER_WITHOUT_NODE,
          Code.QUORUM_LOST, Code.LEADER_UNKNOWN, Code.POD_NODE_LOST, Code.POD_STOPPED),
+    "start its etcd, or repair the route, the login or the TLS settings; if it is slow, raise --timeout":
+        (Code.MEMBER_DOWN,),
     "bring the missing voters back; a cluster needs three voters to survive the loss of one":
         (Code.NO_FAILURE_TOLERANCE,),
     "repair the route or the firewall from here to the client URLs, or connect with --ssh or --context":

@@ -3,7 +3,7 @@ expected:
   first: warning member-down likely
   members:
   - n1
-  manual: repair the route, the login or the TLS settings; if it is only slow, raise --timeout
+  manual: start its etcd, or repair the route, the login or the TLS settings; if it is slow, raise --timeout
   others:
   - no-failure-tolerance
   - frequent-logins
