@@ -8,7 +8,9 @@ import pytest
 from etcdtui.cli.output.diagnosis import Diagnosis
 from etcdtui.cli.output.diagnosis_page import diagnosis_page
 from etcdtui.model.findings.rules import ranked
+from etcdtui.model.findings.steps import has_general_step
 from etcdtui.model.health import sentence_of
+from etcdtui.model.state.events import Severity
 from etcdtui.model.views.client_impact import client_impact
 from etcdtui.model.views.diagnosis import overview_of
 from etcdtui.ops.command_lines import remedy_line
@@ -35,6 +37,8 @@ def check_terminal(result: Diagnosis) -> None:
     assert text.startswith(client_impact(result.state, result.findings).text)
     assert unwrapped(first.brief or first.message) in text
 
+    if first.severity is Severity.WARNING and has_general_step(first) and not first.remedy:
+        first = overview_of(result.findings).next_to_fix.first
     if first.remedy:
         assert remedy_line(first, result.state, TARGET).split() in [line.split() for line in lines]
     else:

@@ -60,7 +60,9 @@ class FindingGroup:
         """Return the manual steps for all members. A last step that they share comes once, at the end."""
         steps: list[Step] = []
         for manual in dict.fromkeys(_manual(finding) for finding in self.findings):
-            if manual and steps and steps[-1] == manual[-1]:
+            if set(manual) <= set(steps):
+                continue
+            if steps and steps[-1] == manual[-1]:
                 steps.pop()
             steps += manual
         return tuple(steps)
@@ -100,7 +102,7 @@ class Overview(NamedTuple):
         """Return the most urgent cause that has a fix. Advice is never the next step.
 
         Nor is a problem that explains no failure, unless it comes first because another fix waits for it.
-        The general step for a symptom gives way to the fix of any other cause.
+        The general step for a symptom that is only a warning gives way to the fix of any other cause.
         """
         causes = (group for group in self.causes if group is self.causes[0] or not group.first.is_aside)
         fixable = (group for group in causes if group.has_fix)
@@ -238,7 +240,7 @@ def _manual(finding: Finding) -> Manual:
 
 
 def _is_vague(finding: Finding) -> bool:
-    is_symptom = has_trait(finding, Trait.OUTAGE | Trait.SYMPTOM)
+    is_symptom = finding.severity is Severity.WARNING and has_trait(finding, Trait.OUTAGE | Trait.SYMPTOM)
     return is_symptom and not finding.remedy and has_general_step(finding)
 
 

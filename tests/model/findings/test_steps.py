@@ -54,6 +54,12 @@ def test_general_step_of_a_symptom_gives_way_to_another_cause(code, first):
     assert overview_of(found).next_to_fix.first.code is first
 
 
+def test_step_that_two_findings_share_is_listed_once():
+    manuals = ("replace the file", "then start it"), ("replace the file",)
+    found = [warning(Code.CERTIFICATE_INVALID, "", about=["n1"], manual=manual) for manual in manuals]
+    assert overview_of(found).next_to_fix.steps() == manuals[0]
+
+
 @pytest.mark.parametrize(
     ("offsets", "expected"),
     [
