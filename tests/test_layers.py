@@ -104,6 +104,10 @@ def test_nothing_imports_a_test_module() -> None:
     assert not [file for file in files if pattern.search(file.read_text())]
 
 
+def test_quick_tests_exist() -> None:
+    assert not [path for path in (ROOT / "tests/quick.txt").read_text().split() if not (ROOT / path).exists()]
+
+
 def test_operation_parts_are_in_their_designated_files() -> None:
     parts: dict[str, list[Any]] = {
         "actions": [action.plan for action in ACTIONS],

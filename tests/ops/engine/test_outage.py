@@ -8,6 +8,7 @@ from etcdtui.ops.actions.nodes.start_stop import KILL_NODE, RESTART_NODE, STOP_A
 from etcdtui.ops.arguments.nodes import QuorumAfterLoss
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.answers import Lift, Refusal
+from etcdtui.ops.engine.assurances import Assurance, Stake
 from etcdtui.ops.engine.consent import Consent
 from etcdtui.ops.engine.outage import intended_outages
 from etcdtui.ops.engine.review import summary
@@ -52,7 +53,8 @@ def test_review_states_the_outage_beside_another_refusal():
     plan, outage = planned(STOP_ALL, state)
     verdicts = [outage, Refusal("another cluster", Lift.WAIVER)]
 
-    remarks = summary(replace(plan, action="restore"), verdicts, (), state)
+    assured = tuple(Assurance(Stake.STOP, node.name, "the data stays on disk") for node in state.nodes)
+    remarks = summary(replace(plan, action="restore", assurances=assured), verdicts, (), state)
 
     assert [remark.text for remark in remarks if remark.kind == "refused"] == ["another cluster"]
     assert [remark.label.strip() for remark in remarks if remark.kind == "warning"] == ["Writes:"]

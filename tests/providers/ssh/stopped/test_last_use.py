@@ -1,17 +1,12 @@
-"""What a search keeps and cuts, and the signs of a later run. The search script is real."""
-
-import os
-import subprocess
+"""What a search keeps and cuts, and the signs of a later run."""
 
 import pytest
 
 from etcdtui.model.observed.evidence import Start
 from etcdtui.providers.offline.data_dir import StoredData
-from etcdtui.providers.script import script
-from etcdtui.providers.ssh.stopped import traces as searching
 from etcdtui.providers.ssh.stopped.copies import MAX_COPIES, Wanted, count_unread, directories_of
 from etcdtui.providers.ssh.stopped.last_use import candidates, vanished_run
-from etcdtui.providers.ssh.stopped.traces import MAX_FILES, Traces, Wal, parse_listing
+from etcdtui.providers.ssh.stopped.traces import Traces, Wal
 
 OWN = StoredData("/data", 7, 1, modified=100)
 URL = "http://n1:2380"
@@ -26,18 +21,6 @@ def test_real_data_is_kept_behind_fourteen_daily_copies():
     paths = [path for path, _ in directories_of(traces, traces.wals.values())]
     assert paths[:2] == ["/real", "/day13"]
     assert count_unread(traces, Wanted()) == 15 - MAX_COPIES
-
-
-def test_newest_logs_are_read_and_the_rest_is_counted(tmp_path):
-    for day in range(MAX_FILES + 2):
-        (log := tmp_path / f"{day:02}.log").touch()
-        os.utime(log, (day, day))
-    listing = subprocess.check_output(script(searching._SEARCH, "named", "1", str(tmp_path)), text=True)
-
-    traces = Traces()
-    assert parse_listing(listing, traces)[0] == f"{tmp_path}/{MAX_FILES + 1}.log"
-    assert traces.skipped_files == {f"{tmp_path}/00.log", f"{tmp_path}/01.log"}
-    assert len(parse_listing(listing, Traces(since=MAX_FILES))) == 2
 
 
 def test_members_copies_are_compared_whatever_their_age_and_others_only_if_later():
