@@ -142,6 +142,8 @@ class Finding:
     """The message without the symptom that `cause` explains. Short layouts show it instead."""
     is_observed: bool = field(default=False, compare=False)
     """Whether the message itself is a fact that was read, so that it needs no `proof`."""
+    is_derived: bool = field(default=False, compare=False)
+    """Whether it is a cause that follows from the values in its message, so that it needs no `proof`."""
     identity: object = field(default_factory=object, compare=False, repr=False)
     """Shared by all copies that `replace` makes."""
 
@@ -162,7 +164,7 @@ class Finding:
         """``confirmed`` or ``likely``. Empty for a consequence, and for a fact that explains no failure."""
         if not self.is_problem or self.follows:
             return ""
-        if self.verify or not (self.proof or self.is_observed):
+        if self.verify or not (self.proof or self.is_observed or self.is_derived):
             return "likely"
         return "" if self.is_aside else "confirmed"
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings import startup
-from etcdtui.model.findings.base import observed, on_node
+from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.causes import proofs
 from etcdtui.model.findings.causes.incident import Incident
 from etcdtui.model.findings.causes.last_run import still_fails
@@ -49,7 +49,7 @@ def _judge(incident: Incident, finding: Finding) -> Finding:
     # No check can be run on a machine that is out of reach.
     row = next((row for row in rows if not is_unreachable(row)), None)
     if row is None:
-        return observed(finding) if _is_read(incident, finding) else finding
+        return replace(finding, is_derived=True) if _is_read(incident, finding) else finding
 
     if not finding.verify:
         finding = _checked(incident, finding, row)
@@ -76,7 +76,7 @@ def _checked(incident: Incident, finding: Finding, row: EndpointRow) -> Finding:
     if finding.proof:
         return finding
     if _is_read(incident, finding):
-        return observed(finding)
+        return replace(finding, is_derived=True)
     rule = rule_for(finding)
     prove = proofs.PROOFS.get(finding.code) or proofs.PROOFS.get(rule.name)
     if prove and (proof := prove(incident, finding, row)):

@@ -91,8 +91,6 @@ def _from_member_list(incident: Incident, row: EndpointRow, added: Member) -> It
     if suspects and incident.value_of(row, "initial-cluster-state") in ("", "new"):
         state = settings.get("initial-cluster-state") or None
         suspects.append(Difference("initial-cluster-state", state, "existing", "joining needs existing"))
-    if suspects and (discovery := settings.get("discovery")):
-        suspects.append(Difference("discovery", discovery, None, "that is only for a new cluster"))
     yield from suspects
 
 
