@@ -22,7 +22,7 @@ SHALLOWER = {
     "restored-with-default-peer-url",
     "started-without-wal": "kubeadm-disk-not-mounted",
     "tcp-fails": "changed-peer-address moved-and-partly-edited "
-    "one-moved-and-edited one-moved-and-edited-with-tls peer-port-rejected started-before-its-configuration",
+    "one-moved-and-edited one-moved-and-edited-with-tls peer-port-rejected",
     "tls-fails": "go-variable-rejects-peer-keys new-ca-without-a-restart peer-ca-removed "
     "restart-with-expired-certificates",
 }

@@ -1,6 +1,6 @@
 about: the configuration file of n3 does not enable the gateway
 expected:
-  first: warning http-api-disabled confirmed
+  first: warning http-api-disabled likely
   fix: settings-set settings=enable-grpc-gateway=true
   others:
   - version-has-issues

@@ -19,6 +19,8 @@ from etcdtui.model.state.availability import is_unreachable
 from etcdtui.model.text import sanitize
 
 _UNEXPLAINED = (Code.MEMBER_DOWN, Code.NOT_SERVING, Code.CLIENT_URL_SILENT, Code.PEERS_UNREACHABLE)
+_INFERRED = (Code.OTHER_CLUSTER, Code.MEMBER_REMOVED, Code.HTTP_API_FAILS, Code.HTTP_API_DISABLED)
+"""Causes whose message says more than was read."""
 
 
 def with_certainty(incident: Incident, findings: Sequence[Finding]) -> tuple[Finding, ...]:
@@ -105,7 +107,7 @@ def _is_read(incident: Incident, finding: Finding) -> bool:
     """Return whether a `Cause` consists of values that were read. One that can cost data needs a proof."""
     is_cause = all(finding.identity is not original.identity for original in incident.findings)
     needs_proof = _replaces_data(finding) or has_trait(finding, Trait.DATA_GONE)
-    needs_proof |= finding.code in (*_UNEXPLAINED, Code.OTHER_CLUSTER, Code.MEMBER_REMOVED)
+    needs_proof |= finding.code in (*_UNEXPLAINED, *_INFERRED)
     return is_cause and not (needs_proof or finding.verify)
 
 
