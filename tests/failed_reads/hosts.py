@@ -1,6 +1,6 @@
 """Three SSH hosts with real etcd, and their situations. Use them only in a new network namespace.
 
-Each host has an address on the loopback device, an sshd and its own processes. They share the file system,
+Each host has an address on the loopback device, an sshd and its own processes. They share one directory,
 and have no systemd.
 """
 
@@ -23,6 +23,18 @@ ALL = (1, 2, 3)
 INIT = ("sh", "-c", 'ip link set lo up && "$@"; exit', "sh")
 """Runs a command in new namespaces. The shell stays as process 1, and reaps orphans."""
 _OWN_PROCESSES = ("unshare", "--pid", "--kill-child", "--mount-proc", "sh", "-c", '"$@"; exit', "sh")
+_HIDE_THE_MACHINE = """
+root=$1 release=$2 bin=$3
+mount --bind "$release" "$bin"
+cd "$root"
+for tree in /* /usr/local /usr/include; do
+    case $tree in /bin | /dev | /etc | /lib* | /proc | /run | /sbin | /sys | /usr) continue;; esac
+    [ ! -d "$tree" ] || mount -t tmpfs hidden "$tree"
+done
+mkdir -p "$root"
+mount --no-canonicalize --rbind . "$root"
+"""
+"""A search of the whole machine would run out of time by chance, and find the data of other tests."""
 _CLIENT_PORT, _PEER_PORT = 2383, 2382
 _DECOY_PORTS = 2379, 2380
 _SPARE_ADDRESS = "192.0.2.12"
@@ -52,7 +64,7 @@ class Hosts(Site):
     def _boot(self, n: int, key: Path) -> None:
         home = self.home(n)
         home.mkdir()
-        (home / "bin").symlink_to(etcd(self._version).parent)
+        (home / "bin").mkdir()
         subprocess.run(["ip", "address", "add", address(n), "dev", "lo"], check=True)
 
         keygen(home / "host_key")
@@ -60,6 +72,8 @@ class Hosts(Site):
         sshd.authorize(key)
         sshd.start()
         self._inits[n] = psutil.Process(sshd.process.pid).children()[0]
+        paths = (self.root, etcd(self._version).parent, home / "bin")
+        subprocess.run([*self._enter(n), "sh", "-ec", _HIDE_THE_MACHINE, "sh", *paths], check=True)
         self._known_hosts += sshd.known_hosts_line.replace("127.0.0.1", address(n))
 
     def home(self, n: int) -> Path:
@@ -74,10 +88,13 @@ class Hosts(Site):
 
     # -- processes -------------------------------------------------------------------------
 
+    def _enter(self, n: int) -> list[str]:
+        return [shutil.which("nsenter"), f"--target={self._inits[n].pid}", "--pid", "--mount"]
+
     def _spawn(self, n: int, name: str, argv: list[str]) -> None:
         script = f'cd {self.home(n)}; setsid "$@" >>{name}.log 2>&1 </dev/null & echo $! >{name}.pid'
-        enter = [shutil.which("nsenter"), f"--target={self._inits[n].pid}", "--pid", "--mount"]
-        subprocess.run([*enter, "sh", "-c", script, "sh", *argv], env={"GOMAXPROCS": "1"}, check=True)
+        argv = [*self._enter(n), "sh", "-c", script, "sh", *argv]
+        subprocess.run(argv, env={"GOMAXPROCS": "1"}, check=True)
 
     def _processes(self, n: int, word: str) -> list[psutil.Process]:
         children = self._inits[n].children(recursive=True)
