@@ -83,6 +83,13 @@ class Ledger(Writer):
         time.sleep(0.5)
         return self._site.client_urls() or [_NOWHERE]
 
+    def is_served(self) -> bool:
+        try:
+            self.wait_for(1, timeout=3)
+        except TimeoutError:
+            return False
+        return True
+
     def result(self, timeout: float) -> Result:
         """Wait for every member, and look for each acknowledged write on it."""
 
@@ -119,17 +126,13 @@ def changed(site: Site, change: Change, *, is_seen: bool = True) -> Iterator[Led
 def carry_out(site: Site, change: Change) -> int:
     """Print the verdict of each trial, and return the number of faults."""
     faults = 0
-    waiting = list(change.trials)
-    while waiting:
+    for trial in change.trials:
         with changed(site, change) as ledger:
-            # A refusal leaves the cluster as it is, for the next trial.
-            result = None
-            while waiting and result is None:
-                trial = waiting.pop(0)
-                result, story = _attempt(site, trial, ledger)
-                verdict = verdict_of(trial, result)
-                faults += verdict not in (Verdict.REFUSED, Verdict.INTACT, Verdict.GIVEN_UP)
-                _report(change, trial, verdict, result, story)
+            result, story = _attempt(site, trial, ledger)
+
+        verdict = verdict_of(trial, result)
+        faults += verdict not in (Verdict.REFUSED, Verdict.INTACT, Verdict.GIVEN_UP)
+        _report(change, trial, verdict, result, story)
     return faults
 
 
@@ -158,6 +161,8 @@ def _attempt(site: Site, trial: Trial, ledger: Ledger) -> tuple[Result | None, l
     story: list[str] = []
     code = _run_if_accepted(site, trial.review, story)
     if code is None:
+        if not trial.before and not ledger.is_served():
+            story.append("etcd has stopped serving by itself, so this refusal may prove nothing")
         return None, story
 
     # A plan can also be refused after its first steps, so the ledger decides for any exit code.
