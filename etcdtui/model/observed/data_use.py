@@ -52,6 +52,8 @@ class DataUse:
     disposals: tuple[Disposal, ...] = ()
     required_mounts: tuple[str, ...] = ()
     """The paths whose file systems the next start mounts first."""
+    write_block: str = ""
+    """The reason why the next start could not write its data."""
     unread: str = ""
     """The reason why these facts are incomplete."""
 

@@ -52,6 +52,9 @@ def host_comeback(
         problems = facts.settings[row.name].problems if row.name in facts.settings else ()
         obstacles += (setting_obstacle(problem) for problem in problems if not repeats(problem, data))
         obstacles += certificate_obstacles(state, facts, {row.name})
+        if use.write_block:
+            remedy = "add that directory to ReadWritePaths"
+            obstacles.append(Obstacle(Lack.START, sanitize(use.write_block, 400), remedy, is_certain=False))
         if isinstance(service, Unknown):
             unread.append(service.about(f"the start of {row.name}"))
         elif service:

@@ -17,6 +17,7 @@ from etcdtui.providers.ssh.host.detect.removals import removals
 from etcdtui.providers.ssh.host.detect.servers import next_etcd_dir
 from etcdtui.providers.ssh.host.detect.shell_command import is_server
 from etcdtui.providers.ssh.host.detect.unit import shown_commands, start_of
+from etcdtui.providers.ssh.host.settings.sandbox import write_block
 
 DATA_USE = Script(EXISTS, script_file(__name__, "data_use.sh"), needs="head ls sed", optional="systemctl")
 Section = tuple[str, str]
@@ -152,13 +153,13 @@ def with_results(place: DataUse, running: Running, sections: Sequence[Section]) 
     if not sections:
         return place
     (snap_status, in_snap), (wal_status, in_wal), *of_unit = sections
-    use = _with_unit(place, running, of_unit[0]) if of_unit else place
+    use = place.with_open(_open_files(in_snap, "/db"), _open_files(in_wal, ".wal"))
+    use = _with_unit(use, running, of_unit[0]) if of_unit else use
     if "missing" in (snap_status, wal_status):
         return replace(use, unread="its etcd has just exited")
     if "hidden" in (snap_status, wal_status):
         return replace(use, unread="only root can see the files that its etcd has open")
 
-    use = use.with_open(_open_files(in_snap, "/db"), _open_files(in_wal, ".wal"))
     if running.service.is_pod and use.wal and use.is_in_place:
         # The host has the very files of the pod, so they are on a hostPath.
         return replace(use, disposals=use.disposals[len(place.disposals) :])
@@ -199,7 +200,19 @@ def _with_unit(use: DataUse, running: Running, section: Section) -> DataUse:
         use,
         disposals=(*use.disposals, *_unit_disposals(running, properties, scripts)),
         required_mounts=tuple(properties.get("RequiresMountsFor", "").split()),
+        write_block=_write_block(use, running, properties),
     )
+
+
+def _write_block(use: DataUse, running: Running, properties: Mapping[str, str]) -> str:
+    """The open files give the real paths, in case the configured ones are links."""
+    service = running.service
+    if use.database is None or not use.wal or service.contained or service.has_image:
+        return ""
+    for directory, file in ((use.data_dir, use.database), (use.wal_dir, use.wal[0])):
+        if setting := write_block(properties, (directory, file.path)):
+            return f"{setting} of {service.unit} keeps its next start from writing to {directory}"
+    return ""
 
 
 def _unit_disposals(

@@ -24,6 +24,8 @@ open_files() {
 unit_hooks() {
     local shown program
     shown=$(systemctl show -pRuntimeDirectory -pRuntimeDirectoryPreserve -pPrivateTmp -pRequiresMountsFor \
+        -pProtectSystem -pProtectHome -pReadOnlyPaths -pInaccessiblePaths -pReadWritePaths -pBindPaths \
+        -pStateDirectory -pCacheDirectory \
         -pExecStartPre -pExecStop -pExecStopPost -pNeedDaemonReload -- "$1" 2>/dev/null) ||
         { echo '@ hidden'; return; }
     echo '@ ok'
