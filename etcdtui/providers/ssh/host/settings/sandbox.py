@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 
-_PROTECTED = {
+_PROTECTED: dict[str, dict[str, tuple[str, ...]]] = {
     "ProtectSystem": {"strict": ("/",), "full": ("/usr", "/boot", "/etc"), "yes": ("/usr", "/boot")},
     "ProtectHome": dict.fromkeys(("yes", "read-only", "tmpfs"), ("/home", "/root", "/run/user")),
 }
