@@ -37,5 +37,5 @@ def _rules(properties: Mapping[str, str]) -> Iterator[tuple[str, str]]:
 
     yield from ((path, "") for path in ("/dev", *listed("ReadWritePaths")))
     yield from ((path, "") for bind in listed("BindPaths") for path in bind.split(":")[:2])
-    for name, roots in _OWN_DIRECTORIES.items():
-        yield from ((f"{root}/{entry.partition(':')[0]}", "") for entry in listed(name) for root in roots)
+    for name, parents in _OWN_DIRECTORIES.items():
+        yield from ((f"{root}/{entry.partition(':')[0]}", "") for entry in listed(name) for root in parents)
