@@ -10,7 +10,7 @@ class _AfterImport:
 
     @staticmethod
     def find_spec(name, path, _target=None):
-        if name != "etcdtui.runtime.diagnosis.sources":
+        if name != "etcdtui.runtime.diagnosis.service":
             return None
         spec = PathFinder.find_spec(name, path)
         execute = spec.loader.exec_module
