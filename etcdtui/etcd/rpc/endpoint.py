@@ -260,7 +260,7 @@ class Endpoint:
                 return cast("SSLSocket", connection).getpeercert(binary_form=True) or b""
         except (OSError, ValueError) as error:
             raise Unreachable(
-                f"{self.target.url} presented no certificate: {sanitize(str(error), 160)}"
+                f"no TLS connection to {self.target.url}: {sanitize(str(error), 160)}"
             ) from None
 
     def on_disconnect(self, callback: Callable[[], None]) -> None:

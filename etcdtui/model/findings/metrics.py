@@ -224,7 +224,9 @@ def _links(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[F
             if row.key in (other_peers or ()):
                 # After a late error of a message, etcd can keep a peer marked as inactive although it works.
                 steps.append(f"if the route works, restart {_name(row)}")
-            yield critical(Code.PEERS_DISCONNECTED, text, about=(row, other), manual=steps)
+            yield critical(
+                Code.PEERS_DISCONNECTED, text, about=(row, other), manual=steps, terms=[other.name]
+            )
 
 
 def _has_just_returned(row: EndpointRow, stats: Measures) -> bool:

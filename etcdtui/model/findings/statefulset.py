@@ -317,7 +317,7 @@ def _absent_pods(workload: StatefulSet, state: ClusterState) -> Iterator[Finding
         if name not in workload.pods:
             why = f" ({workload.failures[name]})" if workload.failures.get(name) else ""
             text = f"{name} has no pod{why}: Kubernetes creates it once the cause is fixed"
-            yield _of_pod(Code.POD_NOT_STARTING, name, text)
+            yield warning(Code.POD_NOT_STARTING, text, about=[name], terms=["no pod"])
         elif workload.pods[name].run_state is RunState.STOPPED:
             yield _of_pod(Code.POD_STOPPED, name, f"{name} is stopped: start it", "start-node")
     for left, name in enumerate(() if workload.scaled_away else workload.stopped, len(workload.wanted)):
@@ -344,7 +344,7 @@ def _outdated_pods(workload: StatefulSet) -> Iterator[Finding]:
     for names in (kept, [name for name in workload.outdated if name not in kept]):
         if not names:
             continue
-        verb = "runs" if len(names) == 1 else "run"
+        verb = "has" if len(names) == 1 else "have"
         text = f"{name_list(names)} {verb} an older template of StatefulSet {workload.name}"
         if broken:
             text += f", and the new one has not made {name_list(broken)} ready"
@@ -359,7 +359,6 @@ def _outdated_pods(workload: StatefulSet) -> Iterator[Finding]:
             text += f"; to update them by a rolling restart, first {command}"
             yield warning(Code.POD_OUTDATED, text, about=names)
         else:
-            text += ": a rolling restart updates them"
             yield warning(Code.POD_OUTDATED, text, Remedy("rolling-restart"), about=names)
 
 

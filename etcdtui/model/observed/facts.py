@@ -207,7 +207,7 @@ def shared_problems(facts: Iterable[CertificateFact], now: float) -> Iterator[Sh
         first = group[0].certificate
         if first and first.is_ca and first.subject != first.issuer and not role.name.endswith("_CA"):
             subject = f"an intermediate CA in {subject}"
-        place = file or (f"presented at {group[0].url}" if len(group) == 1 and group[0].url else "")
+        place = file or (f"presented at {group[0].url}" if first and len(group) == 1 and group[0].url else "")
         where = f" ({sanitize(place, 200)})" if place else ""
         yield SharedProblem(f"{subject}{where} {problem.text}", problem, group)
 

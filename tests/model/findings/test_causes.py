@@ -53,9 +53,7 @@ def test_unknown_failure_lists_the_layers_and_the_most_frequent_error():
     log = [*(line % n for n in range(7)), '{"level":"error","msg":"another failure"}']
     first, *others = problems(incident(log=log, starts=[Start()]))
     assert first.check == "unknown cause" and '"failed to frobnicate: code 6" (7 times)' in first.message
-    assert (
-        first.note == "These layers work: host, process, DNS, TCP, MTU, TLS, identity. Not checked: socket."
-    )
+    assert first.note == "These layers work: host, process, DNS, TCP, MTU, identity. Not checked: socket."
     assert others and all(other.root is first.identity and not other.manual for other in others)
 
 

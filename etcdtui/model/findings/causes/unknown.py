@@ -69,6 +69,8 @@ def unknown(incident: Incident, row: EndpointRow) -> Cause | None:
         key=lambda link: order.index(link.failed or Layer.HOST),
     )
     before = order[: order.index(first.failed or Layer.HOST)]
+    if not any(link.url.startswith("https:") for link in (client_link, *paths)):
+        before = [layer for layer in before if layer is not Layer.TLS]
     unchecked = {Layer.SOCKET} if node.sockets is None else set()
     for link in paths:
         probe = incident.evidence[link.source].probes.get(link.url)

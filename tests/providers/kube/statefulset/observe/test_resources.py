@@ -415,7 +415,7 @@ def test_missing_and_outdated_pods_are_reported() -> None:
     )
     state = picture(3, [old, new, pod("etcd-2")], pvcs)
     (outdated,) = drift(replace(state, etcd=replace(state.etcd, revision="etcd-2")), shot)
-    assert outdated.message.startswith("etcd-0 runs an older template of StatefulSet etcd")
+    assert outdated.message.startswith("etcd-0 has an older template of StatefulSet etcd")
     assert "rolling-restart" in str(outdated)
 
 

@@ -176,8 +176,8 @@ def test_partition_keeps_pods_on_the_old_template() -> None:
         each["metadata"]["labels"] = {"controller-revision-hash": "old"}
     results = drift(StatefulSetState(read_set(made), pods), ClusterState("t"))
     kept, renewed = (f for f in results if "older template" in f.message)
-    assert kept.message.startswith("etcd-0, etcd-1 run ") and "partition 2" in kept.message
-    assert kept.remedy == "" and renewed.message.startswith("etcd-2 runs") and renewed.remedy
+    assert kept.message.startswith("etcd-0, etcd-1 have ") and "partition 2" in kept.message
+    assert kept.remedy == "" and renewed.message.startswith("etcd-2 has") and renewed.remedy
 
 
 @pytest.mark.parametrize(
