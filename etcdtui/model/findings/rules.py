@@ -148,6 +148,10 @@ def _follows_scale_down(_state: ClusterState, cause: Finding, finding: Finding) 
     return is_stopped or is_outage or finding.follows in ("members", "quorum", "leader agreement")
 
 
+def _is_former_leader(_state: ClusterState, stuck: Finding, leaders: Finding) -> bool:
+    return stuck.code is Code.STALE_RAFT_TERM and set(stuck.members) <= set(leaders.members)
+
+
 _WEAKEST = Trait.GUESS | Trait.WEAK | Trait.VAGUE
 RULES = (
     Rule("unfinished operation",
@@ -213,7 +217,7 @@ RULES = (
          alert_after=300),
     Rule("peer URLs",
          "a member's peer URL differs from the member list, and its peers cannot reach it",
-         "The address of the machine changed.", "op-guide/runtime-configuration/"),
+         "Its address or its peer port was changed.", "op-guide/runtime-configuration/"),
     Rule("client access",
          "etcd's authentication or settings reject a Kubernetes API server", "",
          "op-guide/authentication/rbac/"),
@@ -242,6 +246,7 @@ RULES = (
          "etcd is blocked on its database or its WAL, usually because the disk hangs.", "op-guide/hardware/",
          Trait.SYMPTOM,
          verify={Code.STATUS_TIMEOUT: "iostat -x 1 5", Code.STALE_RAFT_TERM: "iostat -x 1 5"},
+         explains=Effects({Code.SEVERAL_LEADERS}, _is_former_leader),
          alert_after=300),
     Rule("cluster ID",
          "an endpoint belongs to another cluster",

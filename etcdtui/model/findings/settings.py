@@ -144,7 +144,14 @@ def _restored_elsewhere(state: ClusterState) -> Iterator[Finding]:
 
 def _move(state: ClusterState, facts: ClusterFacts, row: EndpointRow) -> tuple[str, ...]:
     is_known = row.name in facts.settings and not has_never_run(state, row)
-    return facts.settings[row.name].moved if is_known else ()
+    return facts.settings[row.name].moved if is_known and not _has_copied_urls(state, row) else ()
+
+
+def _has_copied_urls(state: ClusterState, row: EndpointRow) -> bool:
+    """Return whether a node has the peer URLs of another node, whose etcd answers."""
+    urls = row.node.peer_urls if row.node else ()
+    others = (other.node for other, _ in state.answering if other.node and other.key != row.key)
+    return bool(urls) and any(node.peer_urls == urls for node in others)
 
 
 def has_never_run(state: ClusterState, row: EndpointRow) -> bool:

@@ -217,7 +217,9 @@ FAILURES = (
     Failure(r"tocommit\(\d+\) is out of range", Code.MEMBER_DATA_LOST,
             "it lacks writes that it has acknowledged: its disk was rolled back, or has lost them",
             has_files=True),
-    Failure(r"crc mismatch|max entry size limit exceeded|wal: (file|snapshot) not found|wal: slice bounds|"
+    Failure(r"wal: (file|snapshot) not found", Code.WAL_DAMAGED,
+            "its write-ahead log or its raft snapshot is damaged or incomplete"),
+    Failure(r"crc mismatch|max entry size limit exceeded|wal: slice bounds|"
             r"(failed to read(?! \w+ on stream)|cannot read|read wal error).*(WAL|unexpected EOF)|walpb:|"
             r"state\.commit \d+ is out of range",
             Code.WAL_DAMAGED, "its write-ahead log is damaged"),

@@ -1,7 +1,7 @@
 about: 'etcd 3.6: A firewall rule on n3 rejects the connections of etcd''s account to the client port.'
 expected:
   first: warning http-api-fails likely
-  manual: let n3 accept its own server certificate as a client certificate (clientAuth), and connect to its own listen-client-urls
+  manual: let n3 connect to its own listen-client-urls
 
 incident: !incident.Incident
   state: !cluster.ClusterState

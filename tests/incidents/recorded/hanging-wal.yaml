@@ -5,7 +5,6 @@ expected:
   - n1
   manual: on n1, repair the data disk or its file system; `dmesg -T` shows its errors
   others:
-  - several-leaders
   - no-failure-tolerance
 
 incident: !incident.Incident

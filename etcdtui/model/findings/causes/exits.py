@@ -203,7 +203,7 @@ def nothing_to_join(incident: Incident, row: EndpointRow) -> Cause | None:
         "existing",
         (row,),
         "no member has data, and all have initial-cluster-state=existing, so there is no cluster to join",
-        "Each member waits for the others, so a start would fail in the same way.",
+        "With that setting, a member without data starts only if another one already serves.",
         (step,),
         needs_restart=True,
         proof=(proof := still_fails(incident, row)),

@@ -26,10 +26,9 @@ def failing(incident: Incident, row: EndpointRow) -> Cause | None:
     if link.failed is not Layer.HTTP_API or any(row.name in finding.members for finding in certificates):
         return None
 
-    step = (
-        f"let {row.name} accept its own server certificate as a client certificate (clientAuth), "
-        "and connect to its own listen-client-urls"
-    )
+    step = f"let {row.name} connect to its own listen-client-urls"
+    if row.endpoint.startswith("https://"):
+        step += ", and accept its own server certificate as a client certificate (clientAuth)"
     text = f"{row.name} serves gRPC, but its HTTP API fails: {link.detail}"
     return Cause(Code.HTTP_API_FAILS, "", (), text, steps=(step,), is_warning=True)
 

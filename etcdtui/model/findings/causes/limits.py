@@ -203,7 +203,7 @@ def frozen(incident: Incident, row: EndpointRow) -> Cause | None:
         "cgroup",
         (row,),
         f"{row.name} is frozen: its cgroup is paused ({file})",
-        "A backup tool, `docker pause` or `systemctl freeze` has suspended it.",
+        "Backup tools, `docker pause` and `systemctl freeze` can do that.",
         (on_node(row.name, f"resume it with the tool that paused it, or run `{thaw}`"),),
     )
 

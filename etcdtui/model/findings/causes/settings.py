@@ -30,7 +30,6 @@ from etcdtui.model.settings.values import QUOTA, TYPES, WORKING_RANGES, is_per_m
 from etcdtui.model.state.advertised import advertises_loopback, is_loopback
 from etcdtui.model.state.space import is_unusable_quota
 
-_LIKELY = "No rule explains the failure, so this setting is only its likely cause."
 _REQUEST_LIMITS = ("max-request-bytes", "max-txn-ops", "max-concurrent-streams")
 _HARMLESS_WHILE_RUNNING = re.compile(r"initial-.*|name|log.*|.*compact.*|.*metrics.*|.*snapshot.*|quota-.*")
 _SECURITY = re.compile(r".*(allowed-.*|crl-file|cert-auth|auto-tls)|tls-.*|cipher-suites")
@@ -306,7 +305,7 @@ def unusual_setting(incident: Incident, row: EndpointRow) -> Cause | None:
     if not suspects:
         return None
     cause = blame(incident, row, suspects, _failure(row), error or own_link(incident, row).detail)
-    return replace(cause, reason=_LIKELY, verify=incident.read_log(row))
+    return replace(cause, reason="", verify=incident.read_log(row))
 
 
 def tls_restriction(incident: Incident, row: EndpointRow) -> Cause | None:
@@ -326,7 +325,7 @@ def _to_check(incident: Incident, row: EndpointRow, names: Sequence[str], error:
     removal = f"remove {' and '.join(names)} from {values[names[0]].where}"
     step = on_node(row.name, f"{removal}, or use values that all members and their certificates support")
     cause = blame(incident, row, suspects, _failure(row), error)
-    return replace(cause, steps=(step,), reason=_LIKELY, verify=incident.read_log(row))
+    return replace(cause, steps=(step,), reason="", verify=incident.read_log(row))
 
 
 def _is_broken(incident: Incident, row: EndpointRow, url: str) -> bool:

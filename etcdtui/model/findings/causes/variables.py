@@ -101,8 +101,7 @@ def unusual_variable(incident: Incident, row: EndpointRow) -> Cause | None:
         name,
         (row,),
         f"{row.name} does not serve: it has {name}{value and f'={value}'}, unlike {names(others)}",
-        "No rule explains the failure, so this variable is only its likely cause.",
-        (on_node(row.name, f"remove {name} from {where}"),),
+        steps=(on_node(row.name, f"remove {name} from {where}"),),
         needs_restart=True,
         verify=incident.read_log(row),
     )
