@@ -248,7 +248,7 @@ def _not_responding(state: ClusterState, row: EndpointRow) -> Finding:
         return slow_member(row, state.timeout, severity)
     if absence is Absence.WAITING:
         is_starting = node is not None and node.run_state is RunState.STARTING
-        text = f"{name} is still starting" if is_starting else f"{name} is running and waits for its peers"
+        text = f"{name} has not started yet" if is_starting else f"{name} is running and waits for its peers"
         return problem(severity, Code.MEMBER_WAITING, text, row=row, follows="members")
     if row.state is State.DOWN and not _start(row) and peers_see(state, row):
         return problem(

@@ -197,6 +197,7 @@ RULES = (
          "Part of the cluster was restored or restarted as a new cluster.",
          "op-guide/recovery/",
          Trait.PLANNED_MEMBER,
+         explains=Effects({Code.SEVERAL_LEADERS}, lambda _state, cause, _: cause.code is Code.SPLIT_BRAIN),
          alert_after=0),
     Rule("alarms",
          "an alarm is active", "",

@@ -50,7 +50,7 @@ _BY_STEP: dict[Step, tuple[Code, ...]] = {
          Code.QUORUM_LOST, Code.LEADER_UNKNOWN, Code.POD_NODE_LOST, Code.POD_STOPPED),
     "start its etcd, or repair the route, the login or the TLS settings; if it is slow, raise --timeout":
         (Code.MEMBER_DOWN,),
-    "bring the missing voters back; a cluster needs three voters to survive the loss of one":
+    "bring back any missing voter; a cluster needs three voters to survive the loss of one":
         (Code.NO_FAILURE_TOLERANCE,),
     "repair the route or the firewall from here to the client URLs, or connect with --ssh or --context":
         (Code.MEMBER_UNREACHABLE, Code.MEMBER_LIST_UNREADABLE, Code.QUORUM_UNKNOWN, Code.CLIENT_URL_SILENT),

@@ -6,8 +6,6 @@ expected:
   - http://127.0.0.1:19927
   - n3
   manual: save a snapshot from each side, decide which side has the data to keep, and stop the other side. Then add its machines as new members with empty data directories
-  others:
-  - several-leaders
 
 incident: !incident.Incident
   state: !cluster.ClusterState
