@@ -118,6 +118,30 @@ def test_timeout_to_an_address_that_no_host_has_confirms_no_firewall() -> None:
     assert cause.verify and "old address" in cause.reason and "firewall" not in cause.reason
 
 
+@pytest.mark.parametrize(
+    ("name", "code", "is_true"),
+    [
+        ("metrics-url-of-another-host", Code.ADDRESS_CHANGED, False),
+        ("host-has-a-new-address", Code.ADDRESS_CHANGED, True),
+        ("mistyped-data-dir", Code.MEMBER_DATA_LOST, False),
+        ("lost-data-beside-a-harmless-edit", Code.MEMBER_DATA_LOST, True),
+    ],
+)
+def test_wrong_setting_is_neither_a_move_nor_a_loss(name: str, code: Code, is_true: bool) -> None:
+    assert (code in {finding.code for finding in replay(read(FOLDER / f"{name}.yaml"))}) is is_true
+
+
+@pytest.mark.parametrize("publishes_unready", [True, False])
+def test_unready_pod_loses_only_the_services_that_wait_for_it(publishes_unready: bool) -> None:
+    recording = Recording.read(FOLDER / "pod-has-a-wrong-readiness-probe.yaml")
+    node = recording.incident.evidence["etcd-0"]
+    services = tuple(s._replace(publishes_unready=publishes_unready) for s in node.pod.workload.services)
+    node.pod = replace(node.pod, workload=replace(node.pod.workload, services=services))
+
+    (finding,) = (finding for finding in replay(recording) if finding.code is Code.PROBE_FAILS)
+    assert ("no clients from Service etcd" in finding.note) is not publishes_unready
+
+
 def test_recordings_hold_nothing_private() -> None:
     assert not [file.name for file in FILES if PRIVATE.search(file.read_text(encoding="utf-8"))]
 

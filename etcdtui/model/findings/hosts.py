@@ -53,7 +53,7 @@ def drift(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[Finding]:
         return
     unused = {row.node.name for row in state.rows if row.node and not row.member and state.members_known}
     if names := [sanitize(host.name) for host in hosts if host.starts_empty and host.name not in unused]:
-        text = f"{name_list(names)}: if its disk were lost, etcd would start empty and still vote"
+        text = f"{name_list(names)}: if its disk were lost, etcd could start empty and still vote"
         advise = partial(problem, Severity.ADVICE, Code.NOT_HARDENED, text)
         # Planning a remedy reads root's files, and advice does not justify a password prompt.
         if any(host.needs_password for host in hosts):

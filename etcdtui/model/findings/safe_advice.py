@@ -45,7 +45,7 @@ def _others_have_a_copy(state: ClusterState, rows: Sequence[EndpointRow]) -> str
     if all(voter in rows for voter in voters):
         return f"{keep}: no other member is known to have a copy. Salvage it, or restore a snapshot"
     if not quorum_status(state).has_quorum:
-        return f"{keep}, which may be the only copy; bring back the quorum, and only then replace the member"
+        return f"{keep}; bring back the quorum, and only then replace the member"
     return ""
 
 

@@ -85,7 +85,7 @@ def rejected_peer(incident: Incident, row: EndpointRow) -> Cause | None:
     first = next((item.rejection for item in advice if item.rejection.quote), rejections[0])
     peers = [other for other in others if any(other in rejection.sides for rejection in rejections)]
     steps = tuple(dict.fromkeys(item.step for item in advice))
-    symptom = "has no leader" if is_cut_off else f"is not connected to {names(peers)}"
+    symptom = "does not serve" if is_cut_off else f"is not connected to {names(peers)}"
     reason = advice[0].reason if advice else _meaning(first)
     needs_restart = any(item.needs_restart for item in advice)
     if needs_restart and incident.node(row).is_pod and incident.references(row):

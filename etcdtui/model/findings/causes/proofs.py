@@ -44,7 +44,7 @@ def lost_data(incident: Incident, finding: Finding, row: EndpointRow) -> str:
         return proof and f"{proof}; the volume was not read"
     if not node.data.member_id:
         data_dir = incident.settings(row).get("data-dir") or "its data directory"
-        return "" if finding.is_observed else f"{data_dir} has no member data"
+        return "" if finding.is_observed else f"{data_dir} has no WAL"
     acknowledged = ACKNOWLEDGED.search(node.exit_error)
     leader = _leader(incident)
     if leader is None and acknowledged and node.data.raft_index < int(acknowledged[1]):

@@ -40,7 +40,7 @@ def with_roots(search: Search) -> tuple[Finding, ...]:
             findings.append(tree.completed(finding))
         elif finding.message in (root.message, *(cause.message for cause in tree.roots.get(root, ()))):
             continue
-        else:
+        elif not _is_refuted(search.incident, finding, root):
             findings.append(finding)
             consequences.setdefault(root, []).append(finding)
         if finding.severity is Severity.CRITICAL:
@@ -121,6 +121,13 @@ class _Tree:
             rows = [row for row in self._failing if row.key == finding.row]
         finding = replace(finding, changes=_changes(self._incident, rows))
         return _with_errors(self._incident, finding, rows)
+
+
+def _is_refuted(incident: Incident, finding: Finding, root: Finding) -> bool:
+    """Return whether a check has taken a wrong setting for a loss of data, or for a move of the host."""
+    if finding.code is Code.ADDRESS_CHANGED:
+        return root.check == "settings" and not any(map(incident.has_moved, _rows(incident, finding)))
+    return finding.code is Code.MEMBER_DATA_LOST and root.code is Code.DATA_DIR_CHANGED
 
 
 def _is_second_fault(finding: Finding, root: Finding) -> bool:

@@ -10,11 +10,21 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Step
 from etcdtui.model.kubernetes.pods import Pod
 from etcdtui.model.observed.evidence import NodeEvidence
+from etcdtui.model.text import name_list
+from etcdtui.model.unknown import Unknown
 from etcdtui.suggestions import Command
 
 NOT_ETCD = "etcd does not run, so restarting or replacing the member does not help."
 _OWN_REMEDY = (Code.PVC_LOST, Code.PVC_FOREIGN, Code.POD_NOT_TERMINATING, Code.POD_NODE_LOST)
 """The findings of the drift check that say more than the state of the pod does."""
+
+
+def cost_of_unready(pod: Pod) -> str:
+    """Name the Services that leave out a pod while it is not ready."""
+    services = () if isinstance(pod.workload.services, Unknown) else pod.workload.services
+    if waiting := [item.name for item in services if item.selects_pods and not item.publishes_unready]:
+        return f"etcd runs, but gets no clients from Service {name_list(waiting)} until the pod is ready."
+    return "etcd runs, but Kubernetes counts the pod as unavailable."
 
 
 def of_pod(

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from etcdtui.model.cluster import EndpointRow, State
 from etcdtui.model.findings.causes.incident import Cause, Incident
-from etcdtui.model.findings.causes.pods.common import of_pod
+from etcdtui.model.findings.causes.pods.common import cost_of_unready, of_pod
 from etcdtui.model.findings.causes.search import Search
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.kubernetes.pods import Pod
@@ -102,7 +102,7 @@ def never_ready(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
         "readiness",
         (row,),
         f"pod {pod.name} is not ready because its readiness probe fails: {_quoted(error)}",
-        "etcd runs, but Services send no clients to a pod that is not ready.",
+        cost_of_unready(pod),
         (step,),
         needs_restart=edits,
     )

@@ -8,6 +8,7 @@ from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
 from etcdtui.model.findings.causes.pods.common import (
     NOT_ETCD,
+    cost_of_unready,
     evidence_of,
     of_pod,
     pods_of,
@@ -251,8 +252,7 @@ def _stalled(container: Container, meaning: str) -> Fault:
 def failing_sidecar(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
     """Report another container that keeps the pod of a working member out of its Services."""
     cause = cause_of(incident, row, pod, _sidecar_fault) if incident.serves(row) else None
-    reason = "etcd serves, but Services send no clients to a pod that is not ready."
-    return cause and replace(cause, reason=reason, is_warning=True)
+    return cause and replace(cause, reason=cost_of_unready(pod), is_warning=True)
 
 
 def _sidecar_fault(incident: Incident, pod: Pod) -> Fault | None:
