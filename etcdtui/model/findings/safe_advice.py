@@ -12,6 +12,7 @@ from etcdtui.model.findings.base import names
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
+from etcdtui.model.unknown import ABSENT
 
 _Condition = Callable[[ClusterState, Sequence[EndpointRow]], str]
 """Takes the rows whose data is at stake. Returns what to do instead, or nothing if the condition holds."""
@@ -45,7 +46,9 @@ def _others_have_a_copy(state: ClusterState, rows: Sequence[EndpointRow]) -> str
     if all(voter in rows for voter in voters):
         return f"{keep}: no other member is known to have a copy. Salvage it, or restore a snapshot"
     if not quorum_status(state).has_quorum:
-        return f"{keep}; bring back the quorum, and only then replace the member"
+        step = "bring back the quorum, and only then replace the member"
+        is_gone = all(mounts.storage_of(state, row).data is ABSENT for row in rows)
+        return step if is_gone else f"{keep}; {step}"
     return ""
 
 

@@ -14,7 +14,7 @@ from etcdtui.model.text import name_list
 from etcdtui.model.unknown import Unknown
 from etcdtui.suggestions import Command
 
-NOT_ETCD = "etcd does not run, so restarting or replacing the member does not help."
+NOT_ETCD = "etcd does not run, so replacing the member does not help."
 _OWN_REMEDY = (Code.PVC_LOST, Code.PVC_FOREIGN, Code.POD_NOT_TERMINATING, Code.POD_NODE_LOST)
 """The findings of the drift check that say more than the state of the pod does."""
 

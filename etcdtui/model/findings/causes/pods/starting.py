@@ -270,9 +270,9 @@ def evicted(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
     if cause is None or cause.code is not Code.POD_EVICTED:
         return None
     rows = () if pod.waits_for or (pod.etcd and pod.etcd.exit_code) else (row,)
-    return replace(
-        cause, rows=rows, reason="An eviction deletes the pod's emptyDir volumes.", is_warning=True
-    )
+    emptied = ", and deleted its emptyDir volumes" if "emptyDir" in pod.mounts.values() else ""
+    reason = f"This ended an earlier pod of that name{emptied}."
+    return replace(cause, rows=rows, reason=reason, is_warning=True)
 
 
 def _earlier_end(incident: Incident, pod: Pod) -> Fault | None:
