@@ -193,7 +193,7 @@ class Report:
             yield from (f"- {_escape(clue.line(now.wall_time, whole=True))}" for clue in self._clues)
         yield from ("", "## Metrics", "")
         lines = (row for name, charts in self._charts.items() for row in _chart_rows(name, charts))
-        yield from _table(("member", "metric", f"{span}, from 0 to the highest", "highest", "last"), lines)
+        yield from _table(("member", "metric", f"{span}, from 0 to the highest", "highest"), lines)
 
     def _is_beside_timeline(self, seen: _FindingSpan) -> bool:
         """Return whether a finding still holds, or says more than that there was an outage."""
@@ -244,7 +244,7 @@ def _chart_rows(name: str, charts: dict[str, Values]) -> Iterator[Sequence[str]]
         values = [value for value in charts[chart.key] if value is not None]
         if any(values):
             line = _Code(sparkline(charts[chart.key]))
-            yield name, chart.title, line, chart.text(max(values)), chart.text(values[-1])
+            yield name, chart.title, line, chart.text(max(values))
 
 
 class _Code(str):

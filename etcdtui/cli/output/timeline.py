@@ -68,7 +68,7 @@ class Timeline:
         else:
             yield "no outage of the cluster was seen"
         if of_members:
-            yield f"{plural(len(of_members), 'outage')} of a single member"
+            yield f"{plural(len(of_members), 'outage')} of individual members, planned or not"
 
         yield self._coverage()
         if self._own.since > self._since:

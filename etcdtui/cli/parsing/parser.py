@@ -34,7 +34,7 @@ lazy from etcdtui.ops.actions.settings.set_unset import SET, UNSET
 
 EPILOG = """\
 Exit codes: 0 healthy or done, 1 unhealthy or failed, 2 invalid usage or configuration,
-3 refused by a safety check, 4 outcome unknown, 5 no quorum, 130 interrupted. PROFILE defaults to
+3 refused by a safety check, 4 outcome unknown, 5 no quorum, 6 warnings, 130 interrupted. PROFILE defaults to
 `default` in the configuration file, then to ETCDCTL_ENDPOINTS. The profile `demo` always exists.
 Every command writes a debug log with --log-file FILE.
 """

@@ -180,7 +180,7 @@ RULES = (
          Trait.NO_CAUSE | Trait.OF_CLUSTER),
     Rule("data in use",
          "the next start of a running member would not find the files that it has open",
-         "They were deleted or moved, the settings name other ones, or the stop removes them.",
+         "The files were deleted or moved, the settings name other ones, or the stop removes them.",
          "op-guide/recovery/", Trait.NO_CAUSE),
     Rule("lost data",
          "the data directory of a voter is gone or older than before", "",

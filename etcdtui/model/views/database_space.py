@@ -113,5 +113,5 @@ class DatabaseSpace(NamedTuple):
             defrag = Command.action("defrag").with_option("min_free_percent", str(_WORTH_PERCENT))
             return run(f"get back about {si_bytes(free)}", defrag.with_option("min_free_bytes", "0"))
         return effect(
-            "little would come back from a compaction or a defragmentation: only a purge frees space"
+            "little would come back from a compaction or a defragmentation: only deleting keys frees space"
         )

@@ -136,7 +136,8 @@ class SpaceScreen(ReportList[PrefixSpace]):
         self._report = report
         read = report.read
         of = f" of {report.total:,}" if read.keys < report.total else ""
-        texts = (f"{si_bytes(read.bytes)} in {read.keys:,}{of} keys", *(n.sentence() for n in report.notes))
+        noun = "key" if report.total == 1 else "keys"
+        texts = (f"{si_bytes(read.bytes)} in {read.keys:,}{of} {noun}", *(n.sentence() for n in report.notes))
         width = max(20, self.app.size.width - 4)
         self.notes = [(Span(line, "dim"),) for text in texts for line in textwrap.wrap(text, width)]
         self.show_items(list(dict.fromkeys((*report.by_bytes, *report.by_keys))))

@@ -53,7 +53,7 @@ def test_history_of_overwritten_and_deleted_keys_is_counted_and_comes_back(api, 
 
     text = space(api, capsys).split("PREFIX")[-1]
     assert api.status(20).db_size < database["size"] - database["history"]
-    assert "only a purge frees space" in text and "compacted" not in text
+    assert "only deleting keys frees space" in text and "compacted" not in text
 
 
 def test_user_without_the_root_role_gets_no_share_that_ignores_the_history(api, capsys):

@@ -450,7 +450,9 @@ def _recurrence_warning(request: Request, row: EndpointRow) -> tuple[Note, ...]:
     if off == []:
         return ()
     cause = f"because auto-compaction is off on {name_list(off)}" if off else "if nothing compacts the store"
-    return (task(f"the alarm will return {cause}", TURN_ON),)
+    has_alarm = any(alarm.kind == "NOSPACE" for alarm in request.state.alarms or ())
+    outlook = "the alarm will return" if has_alarm else "the history will grow again"
+    return (task(f"{outlook} {cause}", TURN_ON),)
 
 
 class FreeSpaceOptions(PauseOption, QuotaOption, SnapshotOption):
