@@ -306,7 +306,9 @@ def _cannot_be_started(
     report = partial(problem, severity, row=row, follows=follows)
     if missing.absence is Absence.NO_DATA:
         note = "It must not vote again without the writes that it acknowledged."
-        return report(Code.MEMBER_DOWN, f"{name} is down, and has no data", note=note, manual=manual)
+        return report(
+            Code.MEMBER_DOWN, f"{name} is down, and its data directory has no WAL", note=note, manual=manual
+        )
     text = f"{name} cannot be reached: {sanitize(row.reading.reason, 200)}"
     if verdict.serves and row.member_id == state.leader_id:
         note = "The other voters still follow it as their leader."

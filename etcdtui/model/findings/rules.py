@@ -527,7 +527,7 @@ def condensed(findings: Iterable[Finding]) -> Iterator[Finding]:
         groups.setdefault(kind if finding.root else finding, []).append(finding)
     for first, *others in groups.values():
         more = dict.fromkeys(name for other in others for name in other.members if name not in first.members)
-        rest = f"likewise {sanitize(', '.join(more), 200)}" if more else f"and {len(others)} more"
+        rest = f"also affected: {sanitize(', '.join(more), 200)}" if more else f"and {len(others)} more"
         message = sanitize(first.message, 160) + (f" ({rest})" if others else "")
         yield replace(first, message=message) if first.root else first
 

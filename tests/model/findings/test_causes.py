@@ -151,7 +151,10 @@ def test_only_the_odd_clock_is_reported():
 def test_text_folds_consequences_that_json_keeps():
     results = problems(incident(readings=[down(), down(), down()]))
     (line,) = (finding.message for finding in condensed(results) if finding.check == "members")
-    assert line.endswith("(likewise n2, n3)") and sum(finding.check == "members" for finding in results) == 3
+    assert (
+        line.endswith("(also affected: n2, n3)")
+        and sum(finding.check == "members" for finding in results) == 3
+    )
 
 
 def test_start_is_withdrawn_beside_a_recovery():
@@ -252,7 +255,7 @@ def test_expired_certificate_in_a_handshake_is_recognized_by_the_error_of_the_tl
     first = problems(incident(readings=[up(1), up(2), reading]))[0]
     assert (first.code, first.message) == (
         "tls-expiry-error",
-        "n3: its last error suggests that a certificate has expired (it is too old)",
+        "n3: its last error said, at the time, that a certificate has expired (it is too old)",
     )
 
 
