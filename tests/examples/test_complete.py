@@ -48,5 +48,5 @@ def test_every_command_is_run():
     assert not commands_without(typed([*LOCAL, *IN_LABS]))
 
 
-def test_every_local_command_is_run_in_ci():
+def test_every_local_command_has_a_test_that_is_not_long():
     assert commands_without(typed(LOCAL, with_long=False)) == NEED_A_LAB

@@ -101,6 +101,7 @@ def test_only_the_members_newest_data_is_started_and_a_script_needs_a_profile(la
     assert by_hand.sh("n2", "stat -c %U /proc/$(pidof etcd)").strip() == "op"
 
 
+@pytest.mark.long
 def test_proposal_keeps_tls_and_uses_no_file_of_another_account(lab, by_hand, cli):
     by_hand.up(tls=True)
     by_hand.kill("n2")
@@ -138,6 +139,7 @@ def test_proposal_keeps_tls_and_uses_no_file_of_another_account(lab, by_hand, cl
     assert "with TLS, and its certificate and key are unknown" in unknown.stderr
 
 
+@pytest.mark.long
 def test_hosts_in_old_data_are_left_alone_if_they_have_another_cluster_now(by_hand, cli):
     by_hand.up()
     by_hand.kill("n1", "n2", "n3")
@@ -156,6 +158,7 @@ def test_hosts_in_old_data_are_left_alone_if_they_have_another_cluster_now(by_ha
     assert by_hand.until_ctl("n2", "get", "--prefix", "/", "--keys-only").split() == ["/theirs"]
 
 
+@pytest.mark.long
 def test_right_one_of_several_disabled_units_is_started(lab, by_hand, tmp_path):
     """Debian's unit is installed too. The member's unit names its file relative to its directory."""
     by_hand.up()
@@ -295,6 +298,7 @@ def test_data_in_an_unusual_place_is_named_on_a_host_with_busybox(lab, by_hand, 
     by_hand.assert_whole()
 
 
+@pytest.mark.long
 def test_etcd_from_the_operators_own_path_is_restarted_with_that_binary(lab, by_hand, tmp_path):
     """The login's PATH has Debian's etcd."""
     by_hand.up()

@@ -33,6 +33,7 @@ def package_keys(by_hand, name):
     return by_hand.sh(name, "etcdctl get --prefix / --keys-only").split()
 
 
+@pytest.mark.long
 def test_package_with_its_defaults_is_reached_and_restarted(by_hand, cli):
     by_hand.sh("n1", "systemctl start etcd")
 
@@ -45,6 +46,7 @@ def test_package_with_its_defaults_is_reached_and_restarted(by_hand, cli):
     assert cli("get", "/kept", "--ssh", "n1").stdout.split() == ["/kept", "yes"]
 
 
+@pytest.mark.long
 def test_unit_that_fails_before_its_first_data_is_shown_and_started(lab, by_hand, cli):
     lab["n1"].write("/etc/default/etcd", "ETCD_LISTEN_CLIENT_URLS=http://localhost:4001\n")
     by_hand.sh("n1", "! systemctl start etcd")
@@ -56,6 +58,7 @@ def test_unit_that_fails_before_its_first_data_is_shown_and_started(lab, by_hand
     assert (started.returncode, "systemctl start" in started.stdout + started.stderr) == (0, True)
 
 
+@pytest.mark.long
 def test_members_are_told_from_the_packages_etcd_beside_them(lab, by_hand, cli, tmp_path):
     by_hand.up()
     for name in NODES:
@@ -89,6 +92,7 @@ def test_members_are_told_from_the_packages_etcd_beside_them(lab, by_hand, cli, 
     assert [package_pid(by_hand, name) for name in NODES] == pids
 
 
+@pytest.mark.long
 def test_start_is_not_done_while_the_members_unit_runs_another_etcd(hosts, tmp_path):
     cluster = LabCluster(hosts)
     cluster.up()
@@ -181,6 +185,7 @@ def test_open_console_replaces_a_member_whose_folder_is_gone(lab, by_hand, tmp_p
     by_hand.assert_whole()
 
 
+@pytest.mark.long
 def test_only_the_cluster_that_has_removed_a_host_uses_its_previous_setup(hosts, cli):
     def preparation():
         return cli("add-member", "--ssh", "n1,n2,n3", "--dry-run", "--verbose").stdout

@@ -147,6 +147,7 @@ def test_expired_token_keeps_etcd_visible_and_a_new_token_is_picked_up(three: Pl
         console.until(well)
 
 
+@pytest.mark.long
 def test_revoked_permissions_block_changes_but_not_monitoring(three: Place, tmp_path: Path) -> None:
     reading, acting = documented_rules()
     file = as_somebody(three, tmp_path / "kubeconfig", [*reading, *acting])

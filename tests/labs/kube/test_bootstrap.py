@@ -20,6 +20,7 @@ pytestmark = [pytest.mark.kube, pytest.mark.timeout(500)]
 
 
 @pytest.mark.usefixtures("data_home")
+@pytest.mark.long
 def test_bootstrap_completes_after_interruption_at_every_step(place: Place, tmp_path: Path) -> None:
     plan = replace(plan_for(place), is_tls_implied=True)
     with session_on(place, tmp_path, plan) as session:

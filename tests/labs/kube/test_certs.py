@@ -72,6 +72,7 @@ def deploy(place, root, ca, source, version):
     return lambda *args, code=0: run(cli, "certs", *args, "p", code=code)
 
 
+@pytest.mark.long
 def test_renewal_updates_the_secrets_and_fails_no_write(place, tmp_path):
     certs = deploy(place, tmp_path, Authority(), "flags", "3.6")
     renew, pods = ("renew", "--yes", f"--ca-key={tmp_path}/ca.key"), place.pods()

@@ -27,6 +27,7 @@ def operator(shell, kube):
     shell.configure()
 
 
+@pytest.mark.long
 def test_suggested_kubectl_ignores_the_current_context(shell, place):
     """The current context, and a context of the same name in the usual kubeconfig, lead nowhere."""
     config = yaml.safe_load(Path(place.kube.kubeconfig).read_text())

@@ -52,6 +52,7 @@ def test_read_outlasts_a_stall(daemon):
     assert namespace["metadata"]["name"] == "default"
 
 
+@pytest.mark.long
 def test_missing_object_is_requested_once():
     api = ObservedApi()
 

@@ -54,7 +54,7 @@ def password(tmp_path):
     return ("--password-file", str(file))
 
 
-@sizes(1, 3, in_ci=True)
+@sizes(1, 3)
 def test_auth_lockout_is_refused_diagnosed_and_repaired(cluster, cli, password):
     refused = cli("auth-enable", *YES, *password)
     assert refused.returncode == 3 and "would lock out kube-apiserver on n1" in refused.stderr, refused.stderr
