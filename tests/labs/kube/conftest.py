@@ -15,6 +15,7 @@ from tests.support.tools import missing
 
 LONGEST = (
     "test_pairs.py", "test_bootstrap_matrix.py", "test_bootstrap_to_teardown.py", "test_chaos.py",
+    "test_without_shell.py", "test_gitops.py",
     "test_helm_members.py", "test_undelete.py", "test_helm_recovery.py",
     "test_helm_owner.py", "test_helm_images.py",
     "test_upgrade.py", "test_evictions.py", "test_bootstrap_failures.py",
