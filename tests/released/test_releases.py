@@ -239,9 +239,10 @@ def test_released_history_is_readable_and_writable(release: Path, tmp_path: Path
 
 def test_changing_plan_fields_requires_a_new_format_number() -> None:
     """Change both together, so that an older etcdtui reports a file as newer instead of damaged."""
-    assert "is_ad_hoc" not in Plan("1", "stop", "stop n1", "prod", None, ()).to_json()
+    unstored = {"is_ad_hoc", "assurances"}
+    assert unstored.isdisjoint(Plan("1", "stop", "stop n1", "prod", None, ()).to_json())
     names = {
-        kind: " ".join(field.name for field in dataclass_fields(kind) if field.name != "is_ad_hoc")
+        kind: " ".join(field.name for field in dataclass_fields(kind) if field.name not in unstored)
         for kind in (StoredPlan, StepState, Plan, Step)
     }
     assert (plans.FORMAT, store.FORMAT) == (5, 5)

@@ -4,7 +4,6 @@ import contextlib
 import math
 import threading
 import time
-from argparse import Namespace
 from dataclasses import replace
 from functools import partial
 from unittest.mock import Mock
@@ -13,6 +12,7 @@ import pytest
 
 from etcdtui.cli.commands import status
 from etcdtui.cli.output.verdict import problems
+from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.errors import DeadlineExceeded, NotYet, ProviderError
 from etcdtui.model.cluster import NODES_TIMEOUT, EndpointRow, Node, State
 from etcdtui.model.findings import findings
@@ -131,7 +131,7 @@ def test_our_timeout_is_no_verdict_and_refuses_changes(directory, tmp_path, monk
         monkeypatch.setattr(status, "read_config", lambda _args: None)
         monkeypatch.setattr(status, "choose_several", lambda *_: ())
         monkeypatch.setattr(status, "opened", lambda *_, **__: contextlib.nullcontext(session))
-        assert status.status(Namespace(output="table")) == 1
+        assert status.status(build_parser().parse_args(["status"])) == 1
         assert "incomplete: etcdtui timed out waiting for the status of n3" in capsys.readouterr().err
         assert [
             f.message
