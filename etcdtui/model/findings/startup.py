@@ -106,7 +106,7 @@ def explain(state: ClusterState, row: EndpointRow, failure: Failure, message: st
         manual = repair = failure.in_pod
     yield critical(
         failure.code,
-        f"{names([row])}: its last error said, at the time, that {meaning} ({error})",
+        f"{names([row])}: its last error suggested at the time that {meaning} ({error})",
         *_remedies(state, row, failure),
         row=row,
         manual=(manual, LIST_ARCHIVES) if failure.code is Code.DISK_FULL else manual,

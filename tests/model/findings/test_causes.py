@@ -255,7 +255,7 @@ def test_expired_certificate_in_a_handshake_is_recognized_by_the_error_of_the_tl
     first = problems(incident(readings=[up(1), up(2), reading]))[0]
     assert (first.code, first.message) == (
         "tls-expiry-error",
-        "n3: its last error said, at the time, that a certificate has expired (it is too old)",
+        "n3: its last error suggested at the time that a certificate has expired (it is too old)",
     )
 
 

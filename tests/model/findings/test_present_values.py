@@ -36,7 +36,7 @@ def test_address_that_the_host_has_again_is_not_missing():
 def test_error_that_cannot_be_checked_is_quoted_with_its_age():
     first = exited(CANNOT_BIND)
     assert (first.code, first.certainty, first.remedy) == (Code.ADDRESS_UNAVAILABLE, "likely", "")
-    assert "suggests" in first.message and CANNOT_BIND in first.message and "1m00s ago" in first.message
+    assert "suggested" in first.message and CANNOT_BIND in first.message and "1m00s ago" in first.message
 
 
 @pytest.mark.parametrize(("free", "code"), [(0, Code.DISK_FULL), (5 << 30, Code.START_FAILED)])
@@ -57,7 +57,7 @@ def test_disk_is_full_only_if_it_has_no_space_now(free, code):
 def test_damage_is_confirmed_only_by_the_files(evidence, proof):
     first = exited("walpb: crc mismatch", **evidence)
     assert proof in first.proof and bool(first.proof) == bool(proof)
-    assert (first.remedy == "replace-member") == bool(proof) == ("suggests" not in first.message)
+    assert (first.remedy == "replace-member") == bool(proof) == ("suggested" not in first.message)
 
 
 @pytest.mark.parametrize(("times", "remedy"), [(1, "start-node"), (3, "")])
