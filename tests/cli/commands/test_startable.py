@@ -23,7 +23,6 @@ def test_member_whose_files_are_gone_keeps_serving_until_it_is_stopped_on_purpos
     assert demo("stop", "n2", "demo", "--dry-run", "--waive", "keeps-data").returncode == 0
 
 
-@pytest.mark.slow
 def test_members_whose_files_were_replaced_by_copies_are_stopped_only_for_a_repair(demo):
     """etcd exits within half a minute if its directories are gone, but it does not notice a copy."""
     snapshot = str(demo.root / "saved.db")

@@ -383,7 +383,8 @@ def test_long_key_does_not_pad_the_other_rows(store: Store, capsys: pytest.Captu
         store.api.put(key.encode(), b"value", 5)
     assert store.run("diff", "/wide/", "--at", str(before)) == 0
     assert main(["space", "/wide/", "--endpoints", store.cluster.urls[0]]) == 0
-    lines = capsys.readouterr().out.splitlines()
+    tables, _explanation = capsys.readouterr().out.split("the database of ")
+    lines = tables.splitlines()
     assert sum(long in line for line in lines) == 3
     assert all(len(line) < 120 for line in lines if long not in line)
 
