@@ -611,6 +611,11 @@ class ClusterState:
         """`name`, followed by `former_names`."""
         return self.name, *self.former_names
 
+    @property
+    def has_nospace_alarm(self) -> bool:
+        """False if the alarms are unknown."""
+        return any(alarm.kind == "NOSPACE" for alarm in self.alarms or ())
+
     def timeout_sentence(self) -> str:
         """Describe `timed_out`. Empty if nothing has timed out."""
         missing = ", ".join(self.timed_out)

@@ -169,7 +169,7 @@ def database(state: ClusterState) -> Iterator[Finding]:
             report = partial(critical if percent > QUOTA_CRITICAL else warning, Code.QUOTA_ALMOST_FULL)
             sizes = f"{si_bytes(size)} of {si_bytes(quota)}"
             text = f"{names([row])} has used {percent:.0f} % of its quota: {sizes}"
-            if any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()):
+            if state.has_nospace_alarm:
                 results.append(report(text, about=[row], follows="alarms"))
                 continue
             if is_unusable_quota(quota):

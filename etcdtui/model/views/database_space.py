@@ -92,7 +92,7 @@ class DatabaseSpace(NamedTuple):
 
     def _way_back(self, state: ClusterState) -> Note:
         free = self.file.free or 0
-        has_alarm = any(alarm.kind == "NOSPACE" for alarm in state.alarms or ())
+        has_alarm = state.has_nospace_alarm
         free_space = Command.action("free-space")
         if not has_alarm:
             free_space = free_space.with_option("before_alarm")

@@ -145,7 +145,7 @@ def kubernetes_warning(key: bytes) -> str:
 
 def check_writes_accepted(facts: Facts) -> Answers:
     figures = quorum_status(facts.state)
-    is_full = any(alarm.kind == "NOSPACE" for alarm in facts.state.alarms or ())
+    is_full = facts.state.has_nospace_alarm
 
     if not figures.has_quorum:
         yield Refusal(f"keys cannot be changed without a quorum: {figures.sentence()}")

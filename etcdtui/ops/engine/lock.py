@@ -298,7 +298,7 @@ def _unwritable(state: ClusterState) -> str:
     too_few = sum(row.reading.answered for row in state.voters) < figures.quorum
     if figures.known and too_few and not figures.confirmed:
         return f"without a quorum the lock cannot be written ({figures.sentence()})"
-    if any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()):
+    if state.has_nospace_alarm:
         return "the database has run out of space, and the lock cannot be written"
     return ""
 

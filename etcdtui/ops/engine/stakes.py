@@ -17,8 +17,8 @@ def nodes_at_stake(steps: Iterable[Step], stake: Stake, state: ClusterState) -> 
 def _stakes(steps: Iterable[Step], state: ClusterState) -> Iterator[tuple[Stake, str]]:
     """A start risks nothing more if the node serves now, or if the plan sets it up as a new member."""
     steps = list(steps)
-    removed = {node for step in steps if _removes(step) for node in _nodes_of(step, state)}
-    yield from ((Stake.REMOVAL, node) for step in steps if _removes(step) for node in _nodes_of(step, state))
+    removed = [node for step in steps if _removes(step) for node in _nodes_of(step, state)]
+    yield from ((Stake.REMOVAL, node) for node in removed)
 
     covered = set(removed)
     for step in steps:

@@ -56,7 +56,7 @@ class _Prefix(NamedTuple):
 def find_flood(session: OpenCluster, state: ClusterState) -> Iterator[Finding]:
     """Measure the size and growth of the prefix that dominates the store, if there is one."""
     in_use = max((status.db_size_in_use or status.db_size for status in state.answers), default=0)
-    is_filling = any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()) or any(
+    is_filling = state.has_nospace_alarm or any(
         finding.check == "database size" and finding.is_problem for finding in findings(state)
     )
     if not is_filling and in_use < _MIN_DATABASE_BYTES:

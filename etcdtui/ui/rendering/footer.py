@@ -45,7 +45,7 @@ def useful_keys(state: ClusterState, row: EndpointRow | None) -> list[str]:
         "stop-node": may_stop and bool(row and row.node and row.node.can_stop),
         "start-node": bool(row and row.node and row.node.can_start) and row in startable,
         "promote": has_quorum and role is State.LEARNER,
-        "free-space": any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()),
+        "free-space": state.has_nospace_alarm,
         "bootstrap": not (
             state.answers or state.members_known or state.pending or verdict.rows(Absence.UNREACHABLE)
         ),

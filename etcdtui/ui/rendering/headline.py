@@ -85,7 +85,7 @@ def _worst(state: ClusterState) -> Headline | None:
         return _outage(state, verdict, down)
     if not verdict.serves:
         return None
-    if any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()):
+    if state.has_nospace_alarm:
         remedy = next((f.remedy for f in _problems(state) if f.code is Code.ALARM_NOSPACE), "")
         return Headline("writes rejected: alarm NOSPACE", Severity.CRITICAL, remedy)
     candidates = [f for f in _news(state) if not down or f.check not in CHECKS_IMPLIED_BY_DOWN_MEMBERS]

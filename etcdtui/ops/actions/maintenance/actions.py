@@ -383,7 +383,7 @@ def plan_free_space(request: Request) -> Plan:
     state = request.state
     options = FreeSpaceOptions.of(request)
     name = sanitize(state.name)
-    has_alarm = any(alarm.kind == "NOSPACE" for alarm in state.alarms or ())
+    has_alarm = state.has_nospace_alarm
     if not has_alarm and not options.before_alarm:
         hint = f"use {Option('before_alarm')} to compact and defragment anyway"
         if state.alarms is None:
@@ -450,7 +450,7 @@ def _recurrence_warning(request: Request, row: EndpointRow) -> tuple[Note, ...]:
     if off == []:
         return ()
     cause = f"because auto-compaction is off on {name_list(off)}" if off else "if nothing compacts the store"
-    has_alarm = any(alarm.kind == "NOSPACE" for alarm in request.state.alarms or ())
+    has_alarm = request.state.has_nospace_alarm
     outlook = "the alarm will return" if has_alarm else "the history will grow again"
     return (task(f"{outlook} {cause}", TURN_ON),)
 

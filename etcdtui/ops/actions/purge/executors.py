@@ -120,7 +120,7 @@ def _delete(args: DeletePurged, context: Context) -> StepResult:
 
 
 def _result(args: DeletePurged, context: Context, text: str, file: Path, warnings: list[Note]) -> StepResult:
-    has_alarm = any(alarm.kind == "NOSPACE" for alarm in context.state().alarms or ())
+    has_alarm = context.state().has_nospace_alarm
     shrink = Command("free-space")
     restore = Command("undelete", (PurgeOptions(args.options).prefix,), deleted_keys.source_flags(file))
     tasks = (

@@ -226,7 +226,7 @@ def _after_nospace(
 ) -> tuple[tuple[Step, ...], tuple[Note, ...]]:
     """Return the steps that disarm an active NOSPACE alarm if there is room, and a note for the review."""
     state = request.state
-    if not any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()):
+    if not state.has_nospace_alarm:
         return (), ()
     quotas = (values.with_changes(settings, changes).get(QUOTA) for settings in current.values())
     quota = min((int(text) if text.isdecimal() else 0) or DEFAULT_QUOTA for text in quotas)
