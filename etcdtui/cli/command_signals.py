@@ -20,7 +20,7 @@ from etcdtui.tasks import Tasks
 if TYPE_CHECKING:
     from etcdtui.ops.engine.cancelling import End
     from etcdtui.ops.engine.plan import Plan
-    from etcdtui.ops.engine.runner import Progress
+    from etcdtui.ops.engine.running.progress import Progress
 
 DEADLINE = signal.SIGALRM
 """The signal that is raised when the deadline expires."""

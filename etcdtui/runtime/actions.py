@@ -17,12 +17,14 @@ from etcdtui.model.state.events import Severity
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import WaitForDependents
 from etcdtui.ops.arguments.recovery import EndOperation
-from etcdtui.ops.engine import resume, runner
+from etcdtui.ops.engine import resume
 from etcdtui.ops.engine.consent import NO_CONSENT, Consent
 from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Step, Summary, all_args
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.resume import InterruptedPlan
+from etcdtui.ops.engine.runner import Hooks, Runner
+from etcdtui.ops.engine.running.progress import Progress
 from etcdtui.ops.shared.backups import local_copies as snapshot_copies
 from etcdtui.ops.shared.checks.only_copy import depends_on_data
 from etcdtui.ops.shared.cleanup.removal import sweep_after
@@ -81,7 +83,7 @@ class ActionService:
         plan: Plan,
         *,
         consent: Consent = NO_CONSENT,
-        progress: Callable[[runner.Progress], None] | None = None,
+        progress: Callable[[Progress], None] | None = None,
         cancel: threading.Event | None = None,
     ) -> Result:
         """Run a reviewed plan. Blocks until it finishes."""
@@ -123,7 +125,7 @@ class ActionService:
         self,
         plan: Plan,
         consent: Consent,
-        progress: Callable[[runner.Progress], None] | None,
+        progress: Callable[[Progress], None] | None,
         cancel: threading.Event | None = None,
     ) -> Result:
         if consent.accept_data_loss:
@@ -132,20 +134,15 @@ class ActionService:
         interrupted = self._continued_by(plan)
         earlier = executed_before(plan, interrupted)
         with ArchiveJudge(plan, earlier, self._session.provider) as judge:
-            result = runner.run(
-                plan,
-                self._session,
-                self._planning.running_checks(plan, interrupted),
-                consent=consent,
-                progress=progress,
-                cancel=cancel,
-                lock=self._lock,
-                store=self.store,
+            hooks = Hooks(
+                read_ahead=lambda: moment_of_first_step(self._session.provider, self._session.state(), plan),
                 check_data=self._recheck_data if self._has_pods_at_risk(plan) else None,
                 after_steps=judge,
-                read_ahead=lambda: moment_of_first_step(self._session.provider, self._session.state(), plan),
                 clean_up=sweep_after,
             )
+            checks = self._planning.running_checks(plan, interrupted)
+            runner = Runner(self._session, checks, self._lock, self.store, hooks)
+            result = runner.run(plan, consent, progress, cancel)
         return replace(result, summary=Summary(details=final_loss(result, earlier, judge.given_up)))
 
     def _continued_by(self, plan: Plan) -> InterruptedPlan | None:

@@ -47,7 +47,7 @@ lazy from etcdtui.ops.engine.plan import Plan, Result
 lazy from etcdtui.ops.engine.records.audit import AuditLog
 lazy from etcdtui.ops.engine.records.store import PlanStore
 lazy from etcdtui.ops.engine.resume import InterruptedPlan
-lazy from etcdtui.ops.engine.runner import Progress
+lazy from etcdtui.ops.engine.running.progress import Progress
 lazy from etcdtui.runtime.actions import ActionService
 lazy from etcdtui.runtime.diagnosis.service import DiagnosisService
 lazy from etcdtui.runtime.keys.browser import KeyReader

@@ -27,7 +27,7 @@ lazy from etcdtui.ops.engine.answers import Answer
 lazy from etcdtui.ops.engine.drafts import DRAFT_LISTENER
 lazy from etcdtui.ops.engine.plan import Outcome, Plan, Result
 lazy from etcdtui.ops.engine.resume import InterruptedPlan
-lazy from etcdtui.ops.engine.runner import Progress
+lazy from etcdtui.ops.engine.running.progress import Progress
 lazy from etcdtui.ops.registry import follow_up
 lazy from etcdtui.ops.shared.cleanup.survey import describe_remaining
 lazy from etcdtui.ui.rendering.result_lines import result_lines

@@ -39,7 +39,7 @@ from etcdtui.ops.engine.outage import intended_outages
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Waiver, plan_object, read_file
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.review import warnings_of
-from etcdtui.ops.engine.runner import Progress
+from etcdtui.ops.engine.running.progress import Progress
 from etcdtui.ops.registry import follow_up
 from etcdtui.ops.shared.cleanup.survey import describe_remaining
 from etcdtui.ops.shared.nodes.proposed import refuse_unreviewed

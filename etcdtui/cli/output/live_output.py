@@ -15,7 +15,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.views.member_names import SAME_NAMES, MemberNames
 from etcdtui.ops.engine.plan import Result
-from etcdtui.ops.engine.runner import Progress
+from etcdtui.ops.engine.running.progress import Progress
 from etcdtui.providers.progress import share
 
 _BAR_WIDTH = 16

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.member_names import SAME_NAMES, MemberNames
 from etcdtui.ops.engine.plan import Outcome, Result
-from etcdtui.ops.engine.runner import Progress, StepPhase
+from etcdtui.ops.engine.running.progress import Progress, StepPhase
 
 BAR_WIDTH = 10
 

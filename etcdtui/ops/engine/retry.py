@@ -6,7 +6,7 @@ from collections.abc import Callable
 from etcdtui.errors import GuardRefused, MembersUnknown
 from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.engine.executors import Context
-from etcdtui.ops.engine.runner import GUARD_WAIT
+from etcdtui.ops.engine.running.gate import GUARD_WAIT
 from etcdtui.ops.engine.safety.transition import is_in_transition
 from etcdtui.ops.engine.waiting import CHECK_INTERVAL
 

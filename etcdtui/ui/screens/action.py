@@ -22,7 +22,7 @@ from etcdtui.ops.engine.consent import NO_CONSENT, Consent
 from etcdtui.ops.engine.impact import impact
 from etcdtui.ops.engine.outage import intended_outages
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
-from etcdtui.ops.engine.runner import Progress
+from etcdtui.ops.engine.running.progress import Progress
 from etcdtui.suggestions import Command
 from etcdtui.ui.rendering.result_lines import TONES, result_lines
 from etcdtui.ui.rendering.review_lines import review_lines

@@ -1,0 +1,1 @@
+"""The parts of the runner. Each step passes its `gate`, then its `execution`, then its `verification`."""

@@ -1,0 +1,74 @@
+"""Waits until the cluster shows the effect of a step."""
+
+from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.cluster import Wait
+from etcdtui.ops.engine.cancelling import (
+    can_end_wait,
+)
+from etcdtui.ops.engine.idle import IdleBreaker
+from etcdtui.ops.engine.plan import (
+    Outcome,
+)
+from etcdtui.ops.engine.recent_poll import wait_for_next_poll
+from etcdtui.ops.engine.running.progress import StepPhase
+from etcdtui.ops.engine.running.run import PlanStopped, Run
+from etcdtui.ops.engine.safety.split_brain import stop_foreign_nodes
+from etcdtui.ops.engine.verifications import CheckResult, run_check
+from etcdtui.ops.engine.waiting import WaitEnd, wait_for
+
+
+def verify(run: Run, did: str) -> str:
+    """Evaluate the current step's verification until it succeeds, fails permanently or times out.
+
+    Args:
+        did: the text of the executor's result.
+    """
+    step = run.step
+    if (check := step.verify) is None:
+        return did
+    idle = IdleBreaker(run.context)
+
+    # A wait has changed nothing since the poll for its guards.
+    reuses_poll = step.is_a(Wait)
+    not_before: float | None = None
+
+    def pause(seconds: float) -> None:
+        nonlocal not_before
+        not_before = wait_for_next_poll(run.context, seconds)
+
+    def evaluate() -> CheckResult:
+        nonlocal reuses_poll
+        if run.lock is not None:
+            run.lock.confirm_ahead(run.state, step)
+        if not (reuses_poll and run.polls.is_reusable):
+            run.polls.refresh(not_before=not_before)
+        reuses_poll = False
+
+        if run.link.is_in_doubt(step, run.state) and run.wait_for_link(step, Outcome.UNKNOWN):
+            run.polls.refresh()
+        state = run.state
+        if split := stop_foreign_nodes(run.context.provider, run.plan, run.index + 1, state):
+            raise PlanStopped(Outcome.FAILED, f"{step.title}: {split}", final=True)
+        idle.observe(state)
+        return run_check(check, state)
+
+    with run.logged(f"verify {check.name}") as logged:
+        end, result = wait_for(
+            evaluate,
+            step.verify_timeout,
+            lambda text: run.report(StepPhase.VERIFY, text),
+            lambda error: f"the cluster could not be read: {sanitize(str(error))}",
+            lambda: run.cancel.is_set() and can_end_wait(run.plan, run.index),
+            run.link.clock,
+            pause,
+        )
+        logged.outcome = end.name.lower()
+
+    if end is WaitEnd.DONE:
+        run.polls.hand_on()
+        return f"{did}; {result.text}" if did else result.text
+    if end is WaitEnd.CANCELLED:
+        raise PlanStopped(Outcome.CANCELLED, f"{step.title}: cancelled: {result.text}")
+    but = f"{did}, but " if did else ""
+    later = f"{step.verify_timeout:g} s later: " if end is WaitEnd.TIMED_OUT else ""
+    raise PlanStopped(Outcome.FAILED, f"{step.title}: {but}{later}{result.text}", final=result.final)
