@@ -4,15 +4,15 @@ import os
 import runpy
 import sys
 
-from etcdtui.ops.engine import runner
+from etcdtui.ops.engine.running import execution
 
 DIED = 9
 
 
 def main():
     verb = sys.argv.pop(1)
-    execute = runner.execute
-    runner.execute = lambda step, *args: os._exit(DIED) if step.verb == verb else execute(step, *args)
+    execute = execution.execute
+    execution.execute = lambda step, *args: os._exit(DIED) if step.verb == verb else execute(step, *args)
     runpy.run_module("etcdtui", run_name="__main__")
 
 

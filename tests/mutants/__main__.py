@@ -36,6 +36,8 @@ MODULES = (
     "ops.shared.checks.quorum", "ops.shared.checks.run_state", "ops.shared.checks.only_copy",
     "ops.shared.checks.observed", "ops.engine.safety.runner_checks", "ops.actions.members.readiness",
     "ops.engine.waiting", "ops.engine.runner", "ops.engine.cancelling", "ops.engine.plan_log",
+    "ops.engine.running.run", "ops.engine.running.polls", "ops.engine.running.gate",
+    "ops.engine.running.execution", "ops.engine.running.verification", "ops.engine.running.results",
     "ops.engine.resume", "ops.engine.records.last_seen", "ops.actions.nodes.start_all",
     "ops.shared.rolling.checks", "ops.shared.rolling.executors", "ops.shared.rolling.steps",
     "ops.shared.recovery.checks", "ops.shared.recovery.executors", "ops.shared.planners.hosts",

@@ -9,7 +9,7 @@ import sys
 import threading
 from pathlib import Path
 
-from etcdtui.ops.engine.runner import Progress, StepPhase
+from etcdtui.ops.engine.running.progress import Progress, StepPhase
 from etcdtui.providers.local.demo import attach_demo
 from tests.support.consoles import console, prepare, ready
 

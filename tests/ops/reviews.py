@@ -3,11 +3,13 @@
 from dataclasses import replace
 
 from etcdtui.ops.arguments.cluster import MembersPresent, SameCluster, SameMembers
-from etcdtui.ops.engine import preconditions, runner
+from etcdtui.ops.engine import preconditions
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.answers import Check
+from etcdtui.ops.engine.consent import Consent
 from etcdtui.ops.engine.plan import Plan, Step, with_guard
 from etcdtui.ops.engine.preconditions import Facts, RunningChecks, current_answers
+from etcdtui.ops.engine.runner import Hooks, Runner
 from etcdtui.ops.preconditions import all_preconditions
 
 
@@ -58,11 +60,15 @@ def live_names():
     return {entry.name for entry in all_preconditions() if entry.is_live}
 
 
-def run(plan, context, **options):
+def run(
+    plan, context, *, consent=None, override=None, accept_data_loss=False, progress=None, cancel=None, **setup
+):
     """Run a plan with the live preconditions only, for stand-ins that have no nodes to read."""
     table = [entry for entry in all_preconditions() if entry.is_live]
     checks = RunningChecks(table, lambda now, state: facts_of(now, Request(state, context.provider)), None)
-    return runner.run(plan, context, checks, **options)
+    hooks = Hooks(**{name: setup.pop(name) for name in ("read_ahead", "check_data") if name in setup})
+    runner = Runner(context, checks, hooks=hooks, **setup)
+    return runner.run(plan, consent or Consent(override, accept_data_loss), progress, cancel)
 
 
 def with_reader(request):

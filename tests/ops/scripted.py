@@ -27,6 +27,7 @@ from etcdtui.ops.actions.members import executors as membership
 from etcdtui.ops.engine import link, lock, plan_log, recent_poll, runner, waiting
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.engine.records.audit import AuditLog
+from etcdtui.ops.engine.running import gate, polls
 from etcdtui.ops.engine.safety import closing
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.operation import Operation
@@ -436,7 +437,7 @@ TTL = 15
 @pytest.fixture
 def clock(monkeypatch: pytest.MonkeyPatch) -> Clock:
     made = Clock()
-    for module in (runner, link, waiting, closing, plan_log, recent_poll, lock, membership):
+    for module in (runner, gate, polls, link, waiting, closing, plan_log, recent_poll, lock, membership):
         monkeypatch.setattr(module, "time", made)
         monkeypatch.setattr(module, "threading", made, raising=False)
     monkeypatch.setattr(lock, "Tasks", lambda _owner: ClockTasks(made))

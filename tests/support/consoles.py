@@ -14,7 +14,8 @@ from etcdtui.ops.engine.consent import Consent
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.records.store import PlanStore
-from etcdtui.ops.engine.runner import Progress, StepPhase, _PlanStopped
+from etcdtui.ops.engine.running.progress import Progress, StepPhase
+from etcdtui.ops.engine.running.run import PlanStopped
 from etcdtui.providers.base import Provider
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.providers.local.provider import LocalProvider
@@ -135,7 +136,7 @@ def cut_off(
 
     def watch(report: Progress) -> None:
         if (report.phase, report.step_index) == ("guard", steps):
-            raise _PlanStopped(Outcome.CANCELLED, f"cancelled before step {steps + 1}")
+            raise PlanStopped(Outcome.CANCELLED, f"cancelled before step {steps + 1}")
 
     result = session.execute(plan, override=override, accept_data_loss=accept_data_loss, progress=watch)
     assert result.outcome is Outcome.CANCELLED, result.message

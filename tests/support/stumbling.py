@@ -4,9 +4,10 @@ from collections import Counter
 from unittest import mock
 
 from etcdtui.ops.arguments.cluster import Wait
-from etcdtui.ops.engine import runner
 from etcdtui.ops.engine.consent import Consent
 from etcdtui.ops.engine.plan import Outcome, Plan
+from etcdtui.ops.engine.running import execution
+from etcdtui.ops.engine.running.run import PlanStopped
 from etcdtui.runtime.session import Session
 
 _INTERRUPTION = "its console has died"
@@ -14,7 +15,7 @@ _INTERRUPTION = "its console has died"
 
 def stumble_through(session: Session, plan: Plan) -> set[str]:
     """Resume the plan after each interruption. Assert that every step has acted, and return their verbs."""
-    execute = runner.execute
+    execute = execution.execute
     attempts = Counter()
     planned = {step.title: step.verb for step in plan.steps if not step.is_a(Wait)}
 
@@ -23,11 +24,14 @@ def stumble_through(session: Session, plan: Plan) -> set[str]:
         attempt = attempts[step.title] if step.title in planned else None
         result = None if attempt == 1 else execute(step, *args)
         if attempt in (1, 2):
-            raise runner._PlanStopped(Outcome.UNKNOWN, _INTERRUPTION)
+            raise PlanStopped(Outcome.UNKNOWN, _INTERRUPTION)
         return result
 
     # A step with companions would hide their interruptions.
-    with mock.patch.object(runner, "execute", interrupted), mock.patch.object(runner, "companions", _none):
+    with (
+        mock.patch.object(execution, "execute", interrupted),
+        mock.patch.object(execution, "companions", _none),
+    ):
         while True:
             result = session.execute(plan, consent=Consent.to_review(session.verdicts(plan)))
             if result.outcome is Outcome.DONE:

@@ -31,7 +31,7 @@ from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, Step
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.records.store import StepState, StepStatus, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan
-from etcdtui.ops.engine.runner import Progress, StepPhase
+from etcdtui.ops.engine.running.progress import Progress, StepPhase
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.providers.parts.reading import Logs
 from etcdtui.providers.process_identity import ProcessIdentity

@@ -14,7 +14,7 @@ from etcdtui.cli.target import TerminalPrompter
 from etcdtui.model.views.member_names import SAME_NAMES, MemberNames
 from etcdtui.ops.engine.executors import reporting_to
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Summary
-from etcdtui.ops.engine.runner import Progress, StepPhase
+from etcdtui.ops.engine.running.progress import Progress, StepPhase
 from etcdtui.providers.progress import progress_of, report_progress
 from tests.cli.command import environment
 from tests.cli.incidents import run_in_terminal

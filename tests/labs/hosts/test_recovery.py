@@ -94,7 +94,7 @@ def test_half_a_restore_survives_a_power_cut(hosts: Lab, tmp_path: Path, way: st
         (file,) = (tmp_path / "saved").glob("*.db")
         put(seen, b"red")
         plan = prepare(seen.session, "restore", options={"snapshot": str(file)})
-        with mock.patch("etcdtui.ops.engine.runner.companions", return_value=[]):
+        with mock.patch("etcdtui.ops.engine.running.execution.companions", return_value=[]):
             # Only the first host gets the new data.
             cut_off(seen.session, plan, [step.verb for step in plan.steps].index("node.restore") + 1, "lab")
     for machine in hosts.nodes:

@@ -13,7 +13,7 @@ import pytest
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.bootstrap.plan import Tls
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.ops.engine.runner import Progress, StepPhase
+from etcdtui.ops.engine.running.progress import Progress, StepPhase
 from tests.labs.hosts.bare import VERSION, bare, console, plan_for, tarball
 from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.machines import Machine

@@ -11,7 +11,7 @@ from etcdtui.ops.arguments.members import RemoveMember
 from etcdtui.ops.arguments.nodes import StopNode
 from etcdtui.ops.arguments.recovery import StageRestore
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.ops.engine.runner import StepPhase
+from etcdtui.ops.engine.running.progress import StepPhase
 from etcdtui.providers.offline.archive import MOVE
 from etcdtui.providers.ssh.connection.commands.shell import Shell
 from tests.labs.hosts.clusters import LabCluster
@@ -57,7 +57,7 @@ def test_reviewed_commands_reach_the_hosts_and_no_others_change_them(hosts, tmp_
 
     monkeypatch.setattr(Shell, "run", record)
     # One step at a time, so that each command can be attributed to its step.
-    monkeypatch.setattr("etcdtui.ops.engine.runner.companions", lambda *_: [])
+    monkeypatch.setattr("etcdtui.ops.engine.running.execution.companions", lambda *_: [])
     with opened(hosts, tmp_path) as seen:
         compare("snapshot-save", directory=str(tmp_path / "saved"))
         (file,) = (tmp_path / "saved").glob("*.db")

@@ -12,7 +12,7 @@ import yaml
 
 from etcdtui.model.bootstrap.plan import PodAntiAffinity, Tls
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.ops.engine.runner import Progress, StepPhase
+from etcdtui.ops.engine.running.progress import Progress, StepPhase
 from etcdtui.providers.kube.bootstrap.manifests import Manifests
 from tests.labs.kube.scenes import objects, plan_for, session_on
 from tests.labs.kube.support import as_somebody, cli_on, documented_rules, hurried, prepared

@@ -13,7 +13,7 @@ from etcdtui.model.bootstrap.plan import Tls
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.ops.arguments.members import SetMinAvailable
 from etcdtui.ops.engine.plan import Outcome, Plan
-from etcdtui.ops.engine.runner import Progress
+from etcdtui.ops.engine.running.progress import Progress
 from etcdtui.runtime.session import Session
 from tests.labs.kube.scenes import plan_for, session_on
 from tests.labs.kube.support import cli_on, prepared, specs

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.ops.engine.runner import Progress
+from etcdtui.ops.engine.running.progress import Progress
 from tests.labs.kube.support import Console, console_on, names
 from tests.support.kube import Place
 from tests.support.waiting import wait_until

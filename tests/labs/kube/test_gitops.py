@@ -8,7 +8,7 @@ import pytest
 
 from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Rollback
-from etcdtui.ops.engine.runner import Progress, StepPhase
+from etcdtui.ops.engine.running.progress import Progress, StepPhase
 from tests.chaos.kube import signal_etcd
 from tests.labs.kube.gitops import adopt, declare
 from tests.labs.kube.scenes import no_helper_is_left, saved

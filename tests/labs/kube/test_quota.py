@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.ops.engine.runner import Progress, StepPhase
+from etcdtui.ops.engine.running.progress import Progress, StepPhase
 from tests.labs.kube.support import console_on, hurried, names
 from tests.support.kube import Place
 

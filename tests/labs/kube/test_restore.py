@@ -32,7 +32,7 @@ HELPER = "localhost/busybox:latest"
 
 def cut_off_restore(session: Session, plan: Plan, restored: int) -> None:
     """Abort a restore once only some of the pods have the new data."""
-    with mock.patch("etcdtui.ops.engine.runner.companions", return_value=[]):
+    with mock.patch("etcdtui.ops.engine.running.execution.companions", return_value=[]):
         cut_off(session, plan, [step.verb for step in plan.steps].index("node.restore") + restored, "test")
 
 

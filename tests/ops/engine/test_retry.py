@@ -7,7 +7,7 @@ import pytest
 
 from etcdtui.errors import MembersUnknown
 from etcdtui.ops.engine import retry
-from etcdtui.ops.engine.runner import GUARD_WAIT
+from etcdtui.ops.engine.running.gate import GUARD_WAIT
 from tests.model.build import snapshot, up
 
 KNOWN = snapshot([up(1)])

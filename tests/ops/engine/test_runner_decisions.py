@@ -14,7 +14,8 @@ from etcdtui.ops.engine.guards import GUARDS
 from etcdtui.ops.engine.plan import Check, Outcome, Plan
 from etcdtui.ops.engine.preconditions import listed
 from etcdtui.ops.engine.records.store import PlanStore
-from etcdtui.ops.engine.runner import GUARD_WAIT, StepPhase
+from etcdtui.ops.engine.running.gate import GUARD_WAIT
+from etcdtui.ops.engine.running.progress import StepPhase
 from etcdtui.ops.engine.verifications import VERIFICATIONS, CheckResult
 from tests.ops.engine.timing import START, STOP, WAIT, Cancel, Owned, planned
 from tests.ops.reviews import review, run

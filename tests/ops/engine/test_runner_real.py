@@ -17,7 +17,7 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS, Context
 from etcdtui.ops.engine.plan import Args, Check, Outcome, Plan, Result, Step, wait_step
 from etcdtui.ops.engine.records.audit import AuditLog
-from etcdtui.ops.engine.runner import Progress, StepPhase
+from etcdtui.ops.engine.running.progress import Progress, StepPhase
 from etcdtui.ops.registry import ACTIONS
 from tests.ops.reviews import run
 from tests.support.etcd import EtcdCluster, Proc, make_cluster, running

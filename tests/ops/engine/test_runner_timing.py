@@ -15,11 +15,12 @@ from etcdtui.model.cluster import RunState
 from etcdtui.model.notes import StepResult, Topic, effect, task
 from etcdtui.ops.arguments.cluster import RepeatClosingCheck
 from etcdtui.ops.arguments.nodes import NodeRunState
-from etcdtui.ops.engine import runner
 from etcdtui.ops.engine.plan import Check, Outcome, Result, Step
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.records.store import PlanStore, StepStatus
-from etcdtui.ops.engine.runner import Progress, StepPhase, one_plan_per_cluster
+from etcdtui.ops.engine.runner import one_plan_per_cluster
+from etcdtui.ops.engine.running import verification
+from etcdtui.ops.engine.running.progress import Progress, StepPhase
 from etcdtui.ops.engine.safety import runner_checks
 from etcdtui.ops.engine.verifications import VERIFICATIONS, CheckResult
 from etcdtui.providers.moment import one_moment, read_once
@@ -582,7 +583,7 @@ def test_command_that_the_review_did_not_show_is_reported(cluster, ran, unreview
 def test_plan_ends_for_good_once_a_started_node_has_formed_another_cluster(
     cluster, monkeypatch, executed, sent, is_verified
 ):
-    for module in (runner, runner_checks):
+    for module in (verification, runner_checks):
         monkeypatch.setattr(
             module, "stop_foreign_nodes", lambda _p, _plan, done, _s: "split" * (done == executed)
         )

@@ -15,7 +15,7 @@ from etcdtui.model.state.events import Event, Severity, between
 from etcdtui.model.views.fleet import FleetCondition, summarize
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
 from etcdtui.ops.engine.records.store import PlanStore, StepStatus
-from etcdtui.ops.engine.runner import StepPhase
+from etcdtui.ops.engine.running.progress import StepPhase
 from etcdtui.providers.kube.statefulset.observe.events import KubernetesEvents
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.runtime.polling.planned_work import PlannedWork

@@ -125,7 +125,7 @@ def test_failed_attempt_counts_as_finished(directory, tmp_path, monkeypatch, hin
 
 def test_our_timeout_is_no_verdict_and_refuses_changes(directory, tmp_path, monkeypatch, capsys):
     monkeypatch.setattr("etcdtui.runtime.polling.pending.DISCOVERY_TIMEOUT", 0)
-    monkeypatch.setattr("etcdtui.ops.engine.runner.GUARD_WAIT", 0)
+    monkeypatch.setattr("etcdtui.ops.engine.running.gate.GUARD_WAIT", 0)
     with session_on(Hindered(directory, failing(NotYet("logging in"))), tmp_path) as session:
         wait_until(lambda: session.state().timed_out == ("the status of n3",), "only n3 is missing")
         monkeypatch.setattr(status, "read_config", lambda _args: None)

@@ -17,7 +17,7 @@ from etcdtui.ops.engine.answers import Lift
 from etcdtui.ops.engine.cancelling import End
 from etcdtui.ops.engine.drafts import report_draft
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Step, Summary
-from etcdtui.ops.engine.runner import Progress, StepPhase
+from etcdtui.ops.engine.running.progress import Progress, StepPhase
 from etcdtui.providers.progress import report_progress
 from etcdtui.suggestions import Command
 from etcdtui.ui.screens.action import ProgressPanel, QuitPanel, Review

@@ -17,7 +17,7 @@ from etcdtui.model.cluster import EndpointStatus, State
 from etcdtui.model.state.space import space_of
 from etcdtui.ops.actions.maintenance import history
 from etcdtui.ops.engine.plan import Outcome, Plan
-from etcdtui.ops.engine.runner import Progress, StepPhase
+from etcdtui.ops.engine.running.progress import Progress, StepPhase
 from etcdtui.ops.shared.maintenance import executors
 from etcdtui.runtime.session import Session
 from tests.ops.actions.maintenance.filling import fill

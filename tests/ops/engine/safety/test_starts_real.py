@@ -5,7 +5,7 @@ import json
 import pytest
 
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.ops.engine.runner import StepPhase
+from etcdtui.ops.engine.running.progress import StepPhase
 from etcdtui.providers.local.cluster_file import CLUSTER_FILE
 from tests.support.consoles import cluster, console, done, prepare, ready
 
