@@ -92,3 +92,9 @@ def test_first_grid_waits_for_one_probe(etcdtui):
 def test_polled_checks_do_not_import_the_causes() -> None:
     script = "import sys, etcdtui.model.findings; sys.exit('etcdtui.model.findings.causes' in sys.modules)"
     subprocess.run([sys.executable, "-c", script], check=True)
+
+
+def test_actions_import_no_console_and_no_provider_library() -> None:
+    script = "import sys, etcdtui.cli.commands.actions; print(*sys.modules)"
+    done = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, check=True)
+    assert not {"textual", "paramiko", "kubernetes"} & set(done.stdout.split())

@@ -12,7 +12,6 @@ from typing import Any
 
 from etcdtui import exit_codes
 from etcdtui.cli import command_signals
-from etcdtui.cli.commands import bootstrap
 from etcdtui.cli.consent import consent_of, how_to_waive
 from etcdtui.cli.fleet import Reply, Stop, run_on_each
 from etcdtui.cli.output.live_output import LivePlan
@@ -51,9 +50,15 @@ from etcdtui.user_files import user_path
 lazy from etcdtui.cli.commands.launch import bootstrap_wizard
 
 
+def _wants_wizard(args: argparse.Namespace) -> bool:
+    """Return whether `bootstrap` was run without a cluster, --yes, --dry-run or --save."""
+    named = args.profile or args.local or args.endpoints
+    return args.action == "bootstrap" and not (named or args.yes or args.dry_run or args.save)
+
+
 def act(args: argparse.Namespace) -> int:
     """Run the action that the arguments select, and return the exit code."""
-    if bootstrap.wants_wizard(args):
+    if _wants_wizard(args):
         return bootstrap_wizard(args)
     given = options(args)
     config = read_config(args)

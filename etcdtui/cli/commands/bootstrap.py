@@ -137,12 +137,6 @@ def _hosts(name: str, plan: HostsBootstrap, bootstrapped: bool) -> Iterator[str]
         yield "\n".join(etcd_config.srv_records(plan))
 
 
-def wants_wizard(args: argparse.Namespace) -> bool:
-    """Return whether `bootstrap` was run without a cluster, --yes, --dry-run or --save."""
-    named = args.profile or args.local or args.endpoints
-    return args.action == "bootstrap" and not (named or args.yes or args.dry_run or args.save)
-
-
 def wizard(args: argparse.Namespace) -> Profile | None:
     """Run the wizard with the hosts or the namespace of the flags. See `_run_wizard`."""
     if args.this_host:
