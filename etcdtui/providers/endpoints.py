@@ -8,6 +8,7 @@ from etcdtui.etcd.access import ClientTls, Credentials, Login, Target
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.identity import ENDPOINT
 from etcdtui.model.location import Location
+from etcdtui.model.settings.urls import bracketed
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import LoggedIn, Provider
 from etcdtui.providers.machine import qualified
@@ -95,7 +96,7 @@ def _host_and_port(text: str, original: str) -> str:
         raise UsageError(f"endpoint {_shown(original)}: invalid host name", _HINT)
     if parts.path not in ("", "/") or parts.query or parts.fragment:
         raise UsageError(f"endpoint {_shown(original)}: nothing may follow the port", _HINT)
-    return f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
+    return f"{bracketed(host)}:{port}"
 
 
 def _shown(text: str) -> str:

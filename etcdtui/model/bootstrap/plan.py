@@ -9,6 +9,7 @@ from typing import Annotated
 
 from etcdtui.model.bootstrap.fields import About, SettingKind
 from etcdtui.model.releases.versions import Version, known_issues, parse_version
+from etcdtui.model.settings.urls import bracketed
 from etcdtui.model.state.advertised import CLIENT_PORT as CLIENT_PORT
 from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.text import sanitize
@@ -121,7 +122,7 @@ class MemberPlan:
     def dialed(self) -> str:
         """The address in URL form, with brackets around an IPv6 address."""
         text = self.address or bare_host(self.host)
-        return f"[{text}]" if ":" in text else text
+        return bracketed(text)
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,6 +12,7 @@ from etcdtui.model.observed.elections import LeaderSeen
 from etcdtui.model.observed.network import Layer
 from etcdtui.model.observed.surroundings import FailedDependency, Surroundings, UnitFailure
 from etcdtui.model.settings.member import MemberSettings
+from etcdtui.model.settings.urls import bracketed
 from etcdtui.model.unknown import Unknown
 
 _URL = re.compile(r"(https?)://(?:(\w[\w.-]*)|\[([\da-fA-F:.]+)\]):(\d{1,5})/?", re.ASCII)
@@ -23,7 +24,7 @@ class Address(NamedTuple):
     port: int
 
     def __str__(self) -> str:
-        return f"[{self.host}]:{self.port}" if ":" in self.host else f"{self.host}:{self.port}"
+        return f"{bracketed(self.host)}:{self.port}"
 
     @property
     def url(self) -> str:

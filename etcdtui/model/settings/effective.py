@@ -11,8 +11,8 @@ from etcdtui.model.settings.config_file import load, load_or_empty, of_file, set
 from etcdtui.model.settings.environment import parse_variables
 from etcdtui.model.settings.member import Flaw, MemberSettings, SettingProblem
 from etcdtui.model.settings.setting import Setting, describe, variable_of
+from etcdtui.model.settings.urls import bracketed, url_repair, valid_urls
 from etcdtui.model.settings.urls import split_urls as split_urls
-from etcdtui.model.settings.urls import url_repair, valid_urls
 from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.text import sanitize
 
@@ -111,7 +111,7 @@ def with_hosts(urls: str, hosts: Mapping[str, str]) -> str:
 
     def new_host(match: re.Match[str]) -> str:
         host = hosts.get(match[0].strip("[]").lower())
-        return match[0] if host is None else f"[{host}]" if ":" in host else host
+        return match[0] if host is None else bracketed(host)
 
     return ",".join(dict.fromkeys(_HOST_IN_URL.sub(new_host, urls).split(",")))
 

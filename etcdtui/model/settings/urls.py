@@ -25,6 +25,11 @@ def url_repair(url: str) -> str:
     return ""
 
 
+def bracketed(host: str) -> str:
+    """Return a host as it is written before a port: ``::1`` becomes ``[::1]``, and a name is unchanged."""
+    return f"[{host}]" if ":" in host else host
+
+
 def split_urls(text: str) -> tuple[str, ...]:
     return tuple(url.strip() for url in text.split(",") if url.strip())
 

@@ -12,6 +12,7 @@ from etcdtui.model.findings.environment import unmanaged_nodes
 from etcdtui.model.health import Finding
 from etcdtui.model.observed.evidence import parse_address
 from etcdtui.model.settings.effective import split_urls
+from etcdtui.model.settings.urls import bracketed
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.connection.websocket import ExecTarget
@@ -60,7 +61,7 @@ def _client_urls(pods: Mapping[str, Json], *, has_certificate: bool) -> dict[str
         # The pods of a Deployment all advertise its Service.
         etcd = read_set({"metadata": pod["metadata"], "spec": {"template": pod}})
         host = (pod.get("status") or {}).get("podIP") or name
-        host = f"[{host}]" if ":" in host else host
+        host = bracketed(host)
         urls[name] = f"{'https' if etcd.tls or has_certificate else 'http'}://{host}:{etcd.client_port}"
     return urls
 

@@ -11,6 +11,7 @@ from etcdtui import paths
 from etcdtui.config.remote import HostTls, SshHost, SshProfile, this_host_name
 from etcdtui.errors import EtcdtuiError, ProviderError
 from etcdtui.model.cluster import Member, Node
+from etcdtui.model.settings.urls import bracketed
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.text import sanitize
 from etcdtui.providers.ssh.connection.hop import Hop, HostId, parse_host
@@ -312,7 +313,7 @@ class HostInventory:
         seed = parse_host(self.profile.hosts[0])
         by_name = self.profile.host_settings
         settings = by_name.get(name) or by_name.get(address) or SshHost()
-        text = f"[{name}]" if ":" in name else name
+        text = bracketed(name)
         if name != address and self.route.is_alias(name, address):
             text = f"{f'{seed.user}@' if seed.user else ''}{text}{f':{seed.port}' if seed.port else ''}"
         else:

@@ -30,6 +30,7 @@ from etcdtui.etcd.sockets import delete_directory, make_directory, new_path
 from etcdtui.model.cluster import DEFAULT_TIMEOUT, ClusterState, Member, Node, RunState
 from etcdtui.model.health import Finding
 from etcdtui.model.location import Location
+from etcdtui.model.settings.urls import bracketed
 from etcdtui.model.state.advertised import CLIENT_PORT, is_loopback
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.state.membership import member_by_urls
@@ -493,7 +494,7 @@ class SshProvider(Provider, LoggedIn):
         has_tls = self._tls or self.host_tls(host) or any(url.startswith("https:") for url in local_urls)
         scheme = "https" if has_tls else "http"
         name = host.connection.hop.host
-        return f"{scheme}://[{name}]:{CLIENT_PORT}" if ":" in name else f"{scheme}://{name}:{CLIENT_PORT}"
+        return f"{scheme}://{bracketed(name)}:{CLIENT_PORT}"
 
     def _urls(self, host: EtcdHost) -> tuple[str, ...]:
         """Return the client URLs of a host's etcd; see `EtcdHost.own_urls`."""

@@ -14,6 +14,7 @@ from urllib.parse import urlsplit
 from etcdtui.errors import ManagedElsewhere
 from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.distributions import Server
+from etcdtui.model.settings.urls import bracketed
 from etcdtui.model.state.quorum import quorum_of, quorum_status
 from etcdtui.model.text import sanitize
 
@@ -113,7 +114,7 @@ def _address(state: ClusterState, node: Node) -> str:
     row = state.row_of_node(node.name)
     urls = (*node.peer_urls, *(row.member.peer_urls if row and row.member else ()))
     name = next((name for url in urls if (name := urlsplit(url).hostname)), node.host)
-    return f"[{name}]" if ":" in name else name
+    return bracketed(name)
 
 
 def _stops(hosts: Sequence[_Host]) -> Iterator[_Step]:

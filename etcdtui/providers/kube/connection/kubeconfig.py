@@ -13,6 +13,7 @@ lazy from kubernetes.client import Configuration
 from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.etcd.sockets import IoTasks
+from etcdtui.model.settings.urls import bracketed
 from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.connection.access import Access, KubeContext
 from etcdtui.providers.kube.connection.login import ca_file, log_in
@@ -113,7 +114,7 @@ def _in_cluster(environ: Mapping[str, str], keys: Path) -> KubeContext:
     """Build a context from the service account of the pod that runs etcdtui."""
     host = environ["KUBERNETES_SERVICE_HOST"]
     port = environ.get("KUBERNETES_SERVICE_PORT") or "443"
-    server = f"https://[{host}]:{port}" if ":" in host else f"https://{host}:{port}"
+    server = f"https://{bracketed(host)}:{port}"
     cluster = {"server": server, "certificate-authority": "ca.crt"}
     file = SERVICE_ACCOUNT / "namespace"
     stanzas = Stanzas()

@@ -14,6 +14,7 @@ lazy from urllib3 import exceptions
 
 from etcdtui.debug_log import logger, suppress
 from etcdtui.etcd.sockets import IoTasks, relay
+from etcdtui.model.settings.urls import bracketed
 from etcdtui.model.text import sanitize
 from etcdtui.providers.certs.client import client_context
 from etcdtui.providers.kube.connection.proxy import SOCKS
@@ -87,7 +88,7 @@ def connected_socket(configuration: Any, tasks: IoTasks, timeout: float) -> sock
     if getattr(pools, "proxy", None) is not None:
         port = server.port or (443 if server.scheme == "https" else 80)
         host = server.hostname or ""
-        connection.set_tunnel(f"[{host}]" if ":" in host else host, port, pools.proxy_headers)
+        connection.set_tunnel(bracketed(host), port, pools.proxy_headers)
     try:
         connection.connect()
     except BaseException:

@@ -11,6 +11,7 @@ from pathlib import Path
 
 from etcdtui.config.remote import SshHost, SshProfile
 from etcdtui.errors import UsageError
+from etcdtui.model.settings.urls import bracketed
 from etcdtui.model.text import sanitize
 from etcdtui.providers.ssh.connection.hop import (
     ALIVE_COUNT,
@@ -117,7 +118,7 @@ class HopResolver:
         settings = replace(
             host_entry, like="", address="", user=user or seed_spec.user, port=port or seed_spec.port
         )
-        *own_jumps, hop = self.hops(f"[{address}]" if ":" in address else address, settings)
+        *own_jumps, hop = self.hops(bracketed(address), settings)
         if self._has_own_entry(address, seed.host):
             return (*own_jumps, replace(hop, name=spec.host))
         login = replace(

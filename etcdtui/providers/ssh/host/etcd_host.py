@@ -13,6 +13,7 @@ from etcdtui.errors import NodeError, NotYet, OutcomeUnknown, ProviderError, Unr
 from etcdtui.etcd.access import ClientTls
 from etcdtui.model.cluster import Member, Node, RunState
 from etcdtui.model.settings.effective import split_urls
+from etcdtui.model.settings.urls import bracketed
 from etcdtui.model.state.advertised import is_loopback, parse_ip
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.unknown import Unknown
@@ -48,7 +49,7 @@ def host_tls_hint(name: str) -> str:
 
 
 def with_address(url: str, name: str, port: int) -> str:
-    return urlsplit(url)._replace(netloc=f"[{name}]:{port}" if ":" in name else f"{name}:{port}").geturl()
+    return urlsplit(url)._replace(netloc=f"{bracketed(name)}:{port}").geturl()
 
 
 def _is_wildcard(url: str) -> bool:
@@ -273,7 +274,7 @@ class EtcdHost(Host):
             address = self.given_name
         if is_loopback(f"//{address}") or not is_shared:
             return {url: url for url in given}
-        name = f"[{address}]" if ":" in address else address
+        name = bracketed(address)
         return {urlsplit(url)._replace(netloc=f"{name}:{urlsplit(url).port}").geturl(): url for url in given}
 
     def served_at(self, url: str) -> str:

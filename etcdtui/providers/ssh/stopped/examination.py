@@ -9,6 +9,7 @@ from typing import NamedTuple
 from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import Member
+from etcdtui.model.settings.urls import bracketed
 from etcdtui.model.state.advertised import is_loopback, parse_ip
 from etcdtui.model.text import plural
 from etcdtui.providers.capabilities import NewNode
@@ -183,7 +184,7 @@ class Examination:
 
     def _address(self, name: str) -> str:
         """Return the IP address of this host that a name stands for; empty if it stands for another host."""
-        if is_loopback(f"//[{name}]" if ":" in name else f"//{name}"):
+        if is_loopback(f"//{bracketed(name)}"):
             return name
 
         if name not in self._resolved:

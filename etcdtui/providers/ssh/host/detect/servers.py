@@ -13,6 +13,7 @@ from etcdtui.model.settings.arguments import changed_flags, parse_flags
 from etcdtui.model.settings.config_file import load_or_empty
 from etcdtui.model.settings.effective import ReadFile, read_settings
 from etcdtui.model.settings.environment import read_environment_file
+from etcdtui.model.settings.urls import bracketed
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
 from etcdtui.providers.ssh.host.detect.unit import environment_files, split_words, start_of
 
@@ -96,7 +97,7 @@ def etcd_settings(server: Server, host_name: str, read: ReadFile) -> dict[str, s
         etcd = _section(load_or_empty(read(server.config)), "spec", "storage", "etcd")
         settings["name"] = str(_section(etcd, "extraArgs").get("name") or host_name)
         if address := str(etcd.get("peerAddress") or ""):
-            name = f"[{address}]" if ":" in address else address
+            name = bracketed(address)
             settings["initial-advertise-peer-urls"] = f"https://{name}:2380"
     return settings | {"data-dir": server.etcd_dir}
 
@@ -205,7 +206,7 @@ def _server(
         return server, not is_external
     api_port = _port(values.get("https-listen-port"), usual.join_port)
     address = values.get("bind-address") or "127.0.0.1"
-    api_url = f"https://{f'[{address}]' if ':' in address else address}:{api_port}"
+    api_url = f"https://{bracketed(address)}:{api_port}"
     server = replace(
         server,
         join_port=_port(values.get("supervisor-port"), api_port),

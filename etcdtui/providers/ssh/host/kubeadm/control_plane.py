@@ -14,6 +14,7 @@ from etcdtui.model.bootstrap.plan import CLIENT_PORT
 from etcdtui.model.distributions import Distribution
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.config_file import load
+from etcdtui.model.settings.urls import bracketed
 from etcdtui.model.state.advertised import is_loopback, parse_ip
 from etcdtui.model.state.client_access import ApiClient
 from etcdtui.model.state.dependents import Dependent, Readiness
@@ -351,7 +352,7 @@ def readyz_url(flags: Mapping[str, str]) -> str:
     port = flags.get("secure-port", "")
     name = "127.0.0.1" if address is None or address.is_unspecified else str(address)
     is_port = port.isdecimal() and len(port) <= 5 and int(port) < 65536
-    return f"https://{f'[{name}]' if ':' in name else name}:{int(port) if is_port else 6443}/readyz"
+    return f"https://{bracketed(name)}:{int(port) if is_port else 6443}/readyz"
 
 
 def uses_etcd(flags: Mapping[str, str], urls: Iterable[str]) -> bool:

@@ -6,6 +6,7 @@ import shlex
 from collections.abc import Iterator, Mapping
 
 from etcdtui.model.settings.arguments import parse_flags
+from etcdtui.model.settings.urls import bracketed
 from etcdtui.providers.certs.parse import alternative_names, load
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.host.detect.manifest import MANIFEST, command_in
@@ -47,7 +48,7 @@ def tasks_after_move(host: Host, addresses: Mapping[str, str]) -> Iterator[str]:
     # The kubelet would read the temporary file of sed as a manifest.
     edit = f"systemctl stop kubelet; sed -i {sed} {shlex.join(files)}; systemctl start kubelet"
     yield f"{where}, update the files: `{edit}`"
-    server = f"https://{f'[{address}]' if ':' in address else address}:{flags.get('secure-port', 6443)}"
+    server = f"https://{bracketed(address)}:{flags.get('secure-port', 6443)}"
     kubectl = KUBEADM_ADMIN.line("-s", server)
     is_listed = f"{kubectl} get endpointslice kubernetes -o yaml | grep -wF {shlex.quote(address)}"
     yield f"{where}, wait for the API server: `until {is_listed}; do sleep 2; done`"

@@ -5,6 +5,7 @@ from collections.abc import Mapping, Sequence
 from urllib.parse import urlsplit, urlunsplit
 
 from etcdtui.errors import NodeError
+from etcdtui.model.settings.urls import bracketed
 from etcdtui.model.state.advertised import parse_ip
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.host.host import Host
@@ -28,7 +29,7 @@ def adapt_to_host(value: str, names: Mapping[str, str]) -> str:
 
 def with_host(url: str, address: str) -> str:
     parts = urlsplit(url)
-    name = f"[{address}]" if ":" in address else address
+    name = bracketed(address)
     return urlunsplit(parts._replace(netloc=f"{name}:{parts.port}" if parts.port else name))
 
 

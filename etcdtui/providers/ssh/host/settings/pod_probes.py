@@ -11,6 +11,7 @@ import yaml
 from etcdtui.debug_log import suppress
 from etcdtui.model.settings.config_file import dump, load
 from etcdtui.model.settings.setting import Changes
+from etcdtui.model.settings.urls import bracketed
 from etcdtui.model.settings.values import is_same
 from etcdtui.model.state.advertised import is_loopback, parse_ip
 from etcdtui.providers.ssh.host.detect.manifest import etcd_container
@@ -28,7 +29,7 @@ class _Address(NamedTuple):
     port: int
 
     def __str__(self) -> str:
-        host = f"[{self.host}]" if ":" in self.host else self.host or "POD_IP"
+        host = bracketed(self.host) or "POD_IP"
         return f"{self.scheme or 'tcp'}://{host}:{self.port}"
 
     def serves(self, probe: _Address) -> bool:
