@@ -550,8 +550,6 @@ class ClusterState:
     """Revisions that were current while the cluster was watched, with their times."""
     provider_note: str = ""
     """A short status text from the provider, or empty. Untrusted text."""
-    place: str = ""
-    """A copy of `Location.uid` for the stored history."""
     members_denied: bool = False
     """Whether `members_error` is a missing permission, so that a retry cannot help."""
     # Fully qualified, so that the history can resolve the type and startup does not have to import it.
@@ -595,11 +593,6 @@ class ClusterState:
     """The names under which it may have snapshots and plans from before its profile."""
     damaged_data: tuple[Damage, ...] = ()
     """The stopped nodes whose start the planner refuses for damaged files. Only a console asks it."""
-
-    def __post_init__(self) -> None:
-        if self.place != self.location.uid:
-            object.__setattr__(self, "location", self.location.with_place(self.place))
-            object.__setattr__(self, "place", self.location.uid)
 
     @property
     def short_name(self) -> str:

@@ -99,7 +99,7 @@ class _Known:
 
         # The same names and addresses give a new cluster the same ID.
         has_old_volumes = any(node.inherited_volume for node in later.nodes)
-        return was_recreated(state.place, later.location) and not has_old_volumes
+        return was_recreated(state.location.uid, later.location) and not has_old_volumes
 
     def _has_id(self, cluster_id: int | None) -> bool:
         if cluster_id is None or not self._ids or cluster_id in self._ids:

@@ -31,6 +31,7 @@ from etcdtui.model.text import plural
 from etcdtui.model.timeline.past import Stored
 from etcdtui.model.views.charts import CHARTS, Values
 from etcdtui.runtime.monitoring.backoff import Backoff
+from etcdtui.runtime.monitoring.history_migration import add_missing_columns, decode
 from etcdtui.runtime.worker import Worker
 from etcdtui.tasks import Tasks
 
@@ -48,7 +49,7 @@ _PRUNE_INTERVAL = 600.0
 """Interval in seconds between deletions of expired records."""
 
 FORMAT = 1
-"""File format, stored as SQLite's ``user_version``. Files from early releases have 0 and are compatible."""
+"""File format, stored as SQLite's ``user_version``."""
 _COLUMNS = ", ".join(chart.key for chart in CHARTS)
 _SCHEMA = f"""
 PRAGMA journal_mode = WAL;
@@ -78,7 +79,7 @@ def history_file(name: str) -> Path:
 
 
 def _connect(file: Path) -> sqlite3.Connection:
-    """Open a file, create any missing tables, and add columns for newer charts. Raises OSError."""
+    """Open a file, and create any missing tables and columns. Raises OSError."""
     file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
     os.close(os.open(file, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW, 0o600))
     try:
@@ -88,10 +89,7 @@ def _connect(file: Path) -> sqlite3.Connection:
             database.close()
             raise OSError(f"{file}: written by a newer etcdtui (format {version})")
         database.executescript(_SCHEMA)
-        columns = {name for _, name, *_ in database.execute("PRAGMA table_info(measures)")}
-        for chart in CHARTS:
-            if chart.key not in columns:
-                database.execute(f"ALTER TABLE measures ADD COLUMN {chart.key}")
+        add_missing_columns(database)
         if version < FORMAT:
             database.execute(f"PRAGMA user_version = {FORMAT}")
     except sqlite3.Error as error:
@@ -218,7 +216,8 @@ class History:
         has_shrunk = any(size < self._sizes.get(member, 0) for member, size in sizes.items())
         changed = looks != self._visible_state or has_shrunk
         if changed or last is None or at - last >= UNCHANGED_RECORD_INTERVAL:
-            data = zlib.compress(msgspec.json.encode(replace(state, history=(), location=Location())), 1)
+            stored = replace(state, history=(), location=Location(uid=state.location.uid))
+            data = zlib.compress(msgspec.json.encode(stored), 1)
             self._db.execute("INSERT OR IGNORE INTO snapshots VALUES (?, ?, ?)", (at, changed, data))
             # Update this only after the insert. If the database was busy, the next state must record the
             # change.
@@ -350,18 +349,6 @@ class History:
     def _one(self, query: str, *values: object) -> float | None:
         row = self._db.execute(query, values).fetchone()
         return row[0] if row else None
-
-
-def decode[T](record: bytes, kind: type[T]) -> T:
-    """Decode the JSON of a state or event that any release has stored."""
-    try:
-        return msgspec.json.decode(record, type=kind)
-    except msgspec.ValidationError:
-        data = msgspec.json.decode(record)
-    # Consoles of several releases can share a file, so its format number does not describe each record.
-    for settings in data["facts"]["settings"].values():
-        settings["problems"] = [{"text": p} if isinstance(p, str) else p for p in settings["problems"]]
-    return msgspec.json.decode(msgspec.json.encode(data), type=kind)
 
 
 def with_present(past: list[Stored], now: ClusterState) -> list[Stored]:
