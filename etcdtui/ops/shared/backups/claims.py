@@ -35,7 +35,7 @@ class SaveClaim:
     """The exclusive right to save a snapshot of one cluster to one storage.
 
     Attributes:
-        holder: the host that held the claim when it was last refused; untrusted text, sanitized.
+        holder: the host that held the claim when it was last refused, sanitized; empty if unknown.
         ttl: seconds without a heartbeat after which a claim expires.
     """
 
@@ -101,8 +101,7 @@ class SaveClaim:
         try:
             owner = ProcessIdentity.from_json(read_json(content)["owner"])
         except ValueError, KeyError, TypeError, AttributeError:
-            # Earlier versions wrote plain text that starts with the host name.
-            self.holder = sanitize(content.decode(errors="replace").partition(" ")[0], 60)
+            self.holder = ""
         else:
             self.holder = sanitize(owner.host, 60)
             if owner.is_here and not owner.alive:

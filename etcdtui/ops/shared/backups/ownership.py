@@ -130,7 +130,7 @@ def has_same_history(earlier: Origin, later: Origin, read_hash: HashAt) -> bool 
 
     if history == before.history:
         return True
-    # A compaction changes the hash. Earlier versions did not record it.
+    # A compaction changes the hash. If the earlier record does not say, compare only uncompacted data.
     return False if compacted == (before.compacted or 0) else None
 
 
@@ -141,7 +141,7 @@ def is_same_installation(earlier: Origin, later: Origin) -> bool:
     if sites_differ(earlier.location, later.location) or earlier.witness.saver != later.witness.saver:
         return False
     if not later.witness.saver:
-        # The first releases recorded only the name.
+        # Neither record says how the cluster was reached, so only the name is left.
         return earlier.cluster == later.cluster
 
     is_same_address = not later.location or share_address(earlier.location, later.location)
@@ -154,7 +154,7 @@ def _revision_went_back(earlier: Origin, later: Origin) -> bool:
         return False
     # Keys are only counted with a quorum, and not in a store that was never written to.
     if later.keys is None:
-        # Earlier versions counted none at a compacted revision either. One process never goes back.
+        # The count can also be missing for other reasons, and one process never goes back.
         if later.identity.shares_process(earlier.identity):
             return False
         return 2 * later.store_revision < earlier.store_revision

@@ -52,7 +52,7 @@ class Decision(NamedTuple):
     doubtful: tuple[Path, ...] = ()
     """The snapshots that stay because they may belong to another cluster with the same ID."""
     linked: tuple[Saved, ...] = ()
-    """The records of earlier versions to rewrite first. An expired one may be the only sign of a twin."""
+    """The records to rewrite first, with a derived link. An expired one may be the only sign of a twin."""
 
 
 def decide(saved: Sequence[Saved], written: Path, keep: int, days: float, now: float) -> Decision:

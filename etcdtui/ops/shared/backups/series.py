@@ -3,8 +3,8 @@
 Retention works within a series. A twin has its own, and a data loss or a restore starts a new one.
 
 A save chooses its series with `link_to`, while the cluster can still be asked, and stores that `SeriesLink`
-in its record. `group` rebuilds the series from the stored links. Records of earlier versions have no link,
-so `group` derives one with the same rules.
+in its record. `group` rebuilds the series from the stored links. If a record has no link, as for the data
+of a stopped member, `group` derives one with the same rules.
 """
 
 import hashlib
@@ -158,7 +158,7 @@ class _Grouping:
         return replace(series.link, marks_loss=False) if series.link.marks_loss else series.link
 
     def _derive_link(self, item: Saved) -> SeriesLink:
-        """Return a link for the record of an earlier version, from the records alone."""
+        """Return a link for a record that has none, from the records alone."""
         recent = list(islice(reversed(self.everything), _MAX_DERIVED_CANDIDATES))[::-1]
         possible = [series for series in recent if not self._was_left_out(item, series)]
         return _Linker(item.origin, recent, self._by_id, read_hash=None).choose(possible)

@@ -67,7 +67,7 @@ _WRITER = "etcdtui"
 _PARTIAL_PREFIX = ".etcdtui-snapshot-"
 """Marks the names of files that are still being written."""
 FORMAT = 1
-"""The format of records. Records of the first releases have none."""
+"""The format of records."""
 NO_CHECKSUM = "without a checksum, as a copy of a member's database"
 _USE_ANOTHER = "use another snapshot"
 
@@ -121,7 +121,7 @@ class Witness:
     """Tells apart clusters with equal IDs and locations. The module `ownership` compares it."""
 
     saver: str = ""
-    """The machine or the CronJob that saved the snapshot; empty in records of earlier versions."""
+    """The machine or the CronJob that saved the snapshot; empty if unknown, as for a stopped member."""
     member: str = ""
     """The ID of the member that sent it, in hex."""
     started: float | None = None
@@ -133,7 +133,7 @@ class Witness:
     history: int | None = None
     """The result of HashKV at the snapshot's revision; None if it was not read."""
     compacted: int | None = None
-    """The revision of the last compaction, on which `history` depends; 0 if there was none."""
+    """The last compacted revision, on which `history` depends; 0 if there was none, None if unknown."""
     raft: tuple[int, int] | None = None
     """The member's raft term and index, if it was a healthy voter of a quorum."""
     first_keys: tuple[tuple[int, int, int], ...] | None = None
@@ -174,12 +174,12 @@ class SeriesLink:
     """The snapshots of the series with a lower `Origin.number` are in doubt."""
     endings: tuple[SeriesEnding, ...] = ()
     marks_loss: bool = False
-    """Whether it is the first snapshot after a loss. Earlier versions recognize the loss only by it."""
+    """Whether it is the first snapshot after a loss. Retention keeps it."""
     keep: int = 0
     """This and `days` are the retention of the save, which `snapshot list` explains."""
     days: float = 0
     is_added: bool = False
-    """Whether retention has added the link to the record of an earlier version."""
+    """Whether retention has added the link to a record that had none."""
     spares_named: bool = False
     """Whether the retention of the save leaves the files alone that an operator has named."""
 
@@ -202,7 +202,7 @@ class V2Record:
 
 @dataclass(frozen=True, slots=True)
 class Origin:
-    """The record that etcdtui writes next to a snapshot."""
+    """The record that etcdtui writes next to a snapshot. It may lack any field that has a default."""
 
     cluster: str
     cluster_id: str
@@ -215,13 +215,13 @@ class Origin:
     sha256: str
     hash: int | None = None
     revision: int | None = None
-    """Earlier versions sometimes recorded a revision that was too high. Trust the file instead."""
+    """This and `keys` may be wrong. If the file disagrees, trust the file."""
     entries: int | None = None
     keys: int | None = None
     """The number of keys at `revision`, as counted by the cluster; None if unknown."""
     by: str = _WRITER
     number: int = 0
-    """Sequence number among the cluster's snapshots in the store; 0 in records of earlier versions."""
+    """Sequence number among the cluster's snapshots in the store; 0 if unknown, which sorts first."""
     format: int = FORMAT
     """A snapshot whose record has a newer format is never listed or deleted."""
     stored: int = 0
@@ -229,7 +229,7 @@ class Origin:
     location: Location = field(default_factory=Location)
     witness: Witness = field(default_factory=Witness)
     link: SeriesLink | None = None
-    """None in records of earlier versions, and for the data of a stopped member."""
+    """None if the cluster was not asked, as for the data of a stopped member."""
     confirmed_by: tuple[str, ...] = ()
     """The other voters whose HashKV was the same as the member's."""
     suspicion: str = ""
@@ -576,25 +576,7 @@ def parse_origin(record: bytes) -> Origin | Unknown | None:
             return Unknown(why)
         if "location" in data:
             data["location"] = Location.from_json(data["location"])
-        data["witness"] = msgspec.convert(data.get("witness", {}), Witness)
-        data["link"] = msgspec.convert(data.get("link"), SeriesLink | None)
-        data["v2"] = msgspec.convert(data.get("v2"), V2Record | None)
-        data["confirmed_by"] = msgspec.convert(data.get("confirmed_by", ()), tuple[str, ...])
-        data["suspicion"] = msgspec.convert(data.get("suspicion", ""), str)
-        # Ignore fields that a later version has added.
-        origin = Origin(**{"format": 0, **{key: data[key] for key in data if key in Origin.__slots__}})
-        numbers = (
-            origin.time,
-            origin.number,
-            origin.revision or 0,
-            origin.size,
-            origin.stored,
-            origin.format,
-        )
-        valid = all(isinstance(number, int | float) for number in numbers)
-        texts = (origin.cluster, origin.cluster_id, origin.member, origin.version, origin.sha256)
-        if valid and all(isinstance(text, str) for text in texts):
-            return origin
+        return msgspec.convert(data, Origin)
     return Unknown("damaged")
 
 
