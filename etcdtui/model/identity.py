@@ -104,7 +104,7 @@ class Identity(NamedTuple):
         # A common site is not enough, because a clone has the name and the ID of its machine.
         is_same = _agree(self.location.addresses, record.location.addresses)
         if is_same is None:
-            # The record is from an earlier version or another provider, or this provider reports no location.
+            # One of the locations is unknown, or the record is from another provider.
             is_same = self.has_distinct_peers or not self.location
         return Relation.SAME if is_same else Relation.UNSURE
 

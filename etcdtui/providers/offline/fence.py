@@ -9,7 +9,7 @@ import pwd
 from etcdtui.model.text import sanitize
 from etcdtui.providers.script import Script, script_file
 
-# Earlier releases wrote no text, and a full disk takes none.
+# An empty file is a fence too, because a full disk takes no text.
 IS_FENCE = Script(
     """
 fence_title='This file is a fence of etcdtui. etcd does not start while it exists.'

@@ -189,7 +189,7 @@ class Rotation:
     needs_restart: bool = False
     """Whether round 1 could not restart the members, so that they have not read the new CA yet."""
     has_restarted_neighbors: bool = False
-    """Whether round 1 restarted other clusters that share the CA files. Earlier versions did not."""
+    """Whether round 1 is known to have restarted the other clusters that share the CA files."""
 
     @classmethod
     def load(cls, provider: Provider) -> Rotation:

@@ -34,7 +34,7 @@ class ArchiveNote(Struct, frozen=True):
     given_up_by: Operation = ""
     format: Literal[1] = 1
     covers_access: bool = False
-    """Whether users and roles were compared. Earlier releases compared only keys."""
+    """Whether users and roles were compared. If not, the proof is only about the keys."""
     was_removed: bool = False
     """Whether the cluster had the archive's member among its removed ones."""
     with_access: bool = False

@@ -157,8 +157,7 @@ def _count(args: CountKeys, context: Context) -> str:
         counts[sanitize(row.name)] = keys
     wanted = args.keys
     if wanted is not None and set(counts.values()) != {wanted} and args.file:
-        # The number comes from the snapshot's record. Earlier versions recorded it at a wrong revision if
-        # clients wrote during the save, so the file decides. Counting in the file is slow.
+        # The number in the snapshot's record may be wrong, so the file decides. Counting there is slow.
         with closing(SnapshotFile(Path(args.file))) as file:
             wanted = file.page(*prefix_range(b""), 0).count
     listed = ", ".join(f"{name} {keys}" for name, keys in counts.items())

@@ -19,7 +19,7 @@ def may_have_archives(provider: Provider, state: ClusterState, pod: str) -> bool
     mark = attempt(partial(orchestrated(provider).volumes.archive_mark, pod))
     if not isinstance(mark, Unknown):
         return mark is not ABSENT
-    # Earlier releases set no mark. Only a restore raises the revision above the raft index.
+    # Nothing is on record. Only a restore raises the revision above the raft index.
     return mark.has_failed or any(status.revision > status.raft_index > 0 for status in state.answers)
 
 

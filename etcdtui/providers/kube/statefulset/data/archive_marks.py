@@ -19,6 +19,7 @@ def read_mark(client: KubeProviderBase, pod: str) -> Presence:
     listed = _listed_in(client.statefulset())
     if any(_listed_in(pvc) or _uid(pvc) in (listed or ()) for pvc in pvcs):
         return PRESENT
+    # Without a list, there has been no rebuild, or an earlier release has made it.
     return Unknown("no rebuild is on record") if pvcs and listed is None else ABSENT
 
 

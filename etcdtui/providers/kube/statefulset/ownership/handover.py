@@ -38,7 +38,7 @@ def hand_over(client: KubeProviderBase) -> tuple[Note, ...]:
         try:
             _restore_strategy(client, strategy)
         except ProviderError as error:
-            # Earlier versions left no annotation, only the managed field that is about to be released.
+            # Our managed field is about to be released. Then only the annotation shows who set OnDelete.
             reader.api.patch(
                 reader.set_path, {"metadata": {"annotations": {SAVED_STRATEGY: json.dumps(strategy)}}}
             )
