@@ -24,6 +24,8 @@ EXPLAINED = {
     # Old records with these fields are read, and nothing shows the fields any more.
     "snapshots .measures.*.*certificate_end: gone": "0d5309f4",
     "snapshots .rows[].reading.denied: gone": "f19b4703",
+    # `history_migration` moves it to `.location.uid`.
+    "snapshots .place: gone": "b75047aa",
     # Unchanged, but `schema.py` cannot follow the old or the new code.
     "check change-lock : gone": "3a9ec6c3",
     "check settled .*: now unset": "0d5309f4",

@@ -15,6 +15,7 @@ import pytest
 from etcdtui import paths
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.location import Location
 from etcdtui.ops.actions.certs.inventory import store_directory
 from etcdtui.ops.actions.certs.issuing import Rotation
 from etcdtui.ops.shared.copies.successors import record_successor, was_replaced_by
@@ -73,7 +74,8 @@ def test_saved_v2_keys_are_restored_with_their_values_and_indexes(release, tmp_p
 
 @pytest.mark.parametrize("release", RELEASES[4:], ids=lambda path: path.name)
 def test_record_of_held_data_equals_what_etcd_reported(release):
-    headers, state = read(release / "held-served.json"), ClusterState("demo", place="a boot")
+    headers = read(release / "held-served.json")
+    state = ClusterState("demo", location=Location(uid="a boot"))
     file = paths.of_profile("held", state.name, ".json")
     file.parent.mkdir(parents=True)
     revisions = {header["member_id"]: header["revision"] for header in headers}

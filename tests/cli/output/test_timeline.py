@@ -8,6 +8,7 @@ import pytest
 
 from etcdtui.cli.commands.report import Report
 from etcdtui.model.cluster import Activity, Alarm, Reading, RunState
+from etcdtui.model.location import Location
 from etcdtui.model.monitoring.measures import Measures
 from etcdtui.ops.engine.records.audit import Phase, Record, members_of
 from etcdtui.ops.shared.copies.successors import record_successor
@@ -169,9 +170,12 @@ def test_first_start_of_a_pod_is_no_outage(past):
     assert "| n3 " not in "".join(past.report().lines()).split("## Findings")[1]
 
 
-@pytest.mark.parametrize("now", [OTHER, replace(WHOLE, place="new")], ids=["other ID", "same ID"])
+@pytest.mark.parametrize(
+    "now", [OTHER, replace(WHOLE, location=Location(uid="new"))], ids=["other ID", "same ID"]
+)
 def test_earlier_cluster_at_the_same_address_is_left_out(past, now):
-    past.watch((replace(WHOLE, place="old"), 25), (replace(cluster(2), place="old"), 40))
+    old = Location(uid="old")
+    past.watch((replace(WHOLE, location=old), 25), (replace(cluster(2), location=old), 40))
     past.run("compact", 10, 11)
     assert past.rows(now) == []
     assert {f["first"] for f in past.report(now).object()["findings"]} == {"2027-01-01 12:05:00 UTC"}

@@ -6,6 +6,7 @@ from typing import Any
 import pytest
 
 from etcdtui.model.cluster import ClusterState, Member, Node, Reading, RunState, State
+from etcdtui.model.location import Location
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.answers import Pass, Refusal
 from etcdtui.ops.engine.plan import Check, Plan, Step
@@ -110,11 +111,13 @@ STRANGER = picture(
         (cluster_of(7, CLUSTER), simple(3), True, False, "cluster c1 is the one that the plan creates"),
         (cluster_of(None), simple(3), True, False, ""),
         (cluster_of(7), NOBODY, True, False, "cluster ID unknown: no endpoint is responding"),
-        (cluster_of(CLUSTER, place="a"), changed(simple(3), place="b"),
+        (cluster_of(CLUSTER, place="a"), changed(simple(3), location=Location(uid="b")),
          False, False, "the plan is for another cluster named lab"),
-        (cluster_of(CLUSTER, place="a"), changed(simple(3), place="a"), True, False, "cluster ID matches"),
+        (cluster_of(CLUSTER, place="a"), changed(simple(3), location=Location(uid="a")),
+         True, False, "cluster ID matches"),
         (cluster_of(CLUSTER, place="a"), simple(3), True, False, "cluster ID matches"),
-        (cluster_of(CLUSTER), changed(simple(3), place="b"), True, False, "cluster ID matches"),
+        (cluster_of(CLUSTER), changed(simple(3), location=Location(uid="b")),
+         True, False, "cluster ID matches"),
         (of("member-present", []), simple(3), True, False, ""),
         (of("member-present", [2]), NOBODY, True, False, "the member list is not known"),
         (of("member-present", [2, 3]), simple(3), True, False, "all affected members are in the member list"),

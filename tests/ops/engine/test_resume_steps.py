@@ -8,6 +8,7 @@ import pytest
 
 from etcdtui.errors import StoreError, UsageError
 from etcdtui.model.cluster import ClusterState, Member, Node, RunState
+from etcdtui.model.location import Location
 from etcdtui.model.notes import archived, task
 from etcdtui.ops.engine import resume
 from etcdtui.ops.engine.plan import Check, Mode, Outcome, Step
@@ -222,8 +223,8 @@ def stored(tmp_path: Path, **fields: Any) -> PlanStore:
         ({"cluster_id": None, "cluster_name": "other"}, UP, False),
         ({}, seen(3, down=(1, 2, 3)), True),
         ({"cluster_name": "other"}, seen(3, down=(1, 2, 3)), False),
-        ({"place": "a"}, replace(UP, place="b"), False),
-        ({"place": "a"}, replace(UP, place="a"), True),
+        ({"place": "a"}, replace(UP, location=Location(uid="b")), False),
+        ({"place": "a"}, replace(UP, location=Location(uid="a")), True),
     ],
 )
 def test_only_plans_of_this_cluster_are_listed(
