@@ -947,10 +947,12 @@ class _Detector:
         return values if attempt(partial(self._host.exists, str(values.get("binary")))) is not False else {}
 
     def _recorded(self, detected: DetectedService, raw: Mapping[str, Any]) -> DetectedService:
+        """Load a stored command; return `detected` if it is damaged or belongs to another etcd."""
         with suppress(ValueError, KeyError, TypeError):
             argv = tuple(str(word) for word in raw["argv"])
             if any(other.is_ruled_out and other.argv == argv for other in self._others):
                 return detected
+            # Earlier releases stored any output of the process, also a terminal.
             log = self.configured.log_file or detect.log_file_of(str(raw["log"]))
             env = {str(key): str(value) for key, value in raw.get("env", {}).items()}
             cwd, supervisor = str(raw.get("cwd", "")), supervisor_named(raw.get("supervisor", ""))

@@ -813,7 +813,7 @@ def log_file_of(output: str) -> str:
     """Return the file in which a process's output can continue; empty for a terminal or another device.
 
     Args:
-        output: the target of a link in /proc. The records of earlier releases have any such target.
+        output: the target of a link in /proc.
     """
     is_device = output.startswith(("/dev/", "/proc/", "/memfd:")) and not output.startswith("/dev/shm/")  # noqa: S108
     return output.removesuffix(" (deleted)") if output.startswith("/") and not is_device else ""
