@@ -87,7 +87,7 @@ class LocalSite(Site):
 
     def stop_all(self) -> None:
         for node in self.stage.provider.nodes():
-            self.stage.provider.stop_node(node.name, 60)
+            self.stage.provider.lifecycle.plan_stop(node.name, 60).run()
 
     def disks(self, snapshot: Path) -> contextlib.AbstractContextManager[str]:
         return contextlib.nullcontext(str(snapshot))
