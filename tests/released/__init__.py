@@ -1,1 +1,1 @@
-"""The recorded interfaces of past releases, and the tests that they keep working."""
+"""The documented interface of the newest release, the stored data of all releases, and their tests."""

@@ -1,6 +1,7 @@
-"""Records a release's interfaces in ``tests/released/COMMIT``: ``python -m tests.released CHECKOUT``.
+"""Records a release: ``python -m tests.released CHECKOUT``.
 
-It runs the release itself and records its parser, its output on a demo cluster, and the files that it writes.
+It runs the release itself. The files that it writes go to ``tests/released/COMMIT``. Its parser, and the
+part of its output that its manual shows, replace the recording in ``tests/released/interface``.
 """
 
 import argparse
@@ -17,6 +18,8 @@ from typing import Any
 
 from etcdtui.paths import cache_dir
 from tests.released import hosts, stored
+from tests.released.json_paths import documented, fields, types_of, words_of_manual
+from tests.released.records import INTERFACE
 from tests.released.release import Release
 
 HERE = Path(__file__).parent
@@ -79,7 +82,7 @@ import etcdtui
 found = {}
 for each in pkgutil.walk_packages(etcdtui.__path__, "etcdtui."):
     if not each.name.endswith("__main__"):
-        for name, value in vars(importlib.import_module(each.name)).items():
+        for name, value in list(vars(importlib.import_module(each.name)).items()):
             is_loaded = isinstance(value, type)  # not a lazy import
             if name in ("State", "RunState", "Severity", "Outcome") and is_loaded and issubclass(value, str):
                 found[name] = sorted(value)
@@ -99,59 +102,58 @@ CODES = {
     "themes": 0, "config path": 0, "audit": 0,
 }  # fmt: skip
 """Commands that need no cluster, for recording their exit codes."""
-
-
-KINDS = {
-    "bool": "boolean",
-    "int": "number",
-    "float": "number",
-    "str": "text",
-    "list": "list",
-    "dict": "object",
-}
-
-
-def fields(value: Any, path: str = "") -> dict[str, str]:
-    """Return the type of each value in a JSON document by path; empty if it is always `null`."""
-    types = {path: KINDS.get(type(value).__name__, "")} if path else {}
-    inner = [(f"{path}[]", item) for item in value] if isinstance(value, list) else []
-    if isinstance(value, dict) and not path.endswith(".args"):
-        inner = [(f"{path}.{key}", item) for key, item in value.items()]
-    for name, item in inner:
-        for item_path, kind in fields(item, name).items():
-            types[item_path] = types.get(item_path) or kind
-    return types
+PRINTED = re.compile(
+    r"cli\.(?!commands\.actions\.save)|.*\.(audit|save_snapshot|review|payload|alert_targets)\."
+)
+"""The places whose JSON documents are meant for the user's scripts."""
 
 
 def neutral(text: str, home: str = hosts.HOME) -> str:
     """Replace this machine's paths and host name in a text."""
     text = text.replace(home, hosts.HOME).replace(str(cache_dir().parent), f"{hosts.HOME}/.cache")
     text = re.sub(rf"\b{re.escape(os.uname().nodename)}\b", "host", text)
+    text = re.sub(r'(?<="machine": ")[^"]+', "a machine", text)
     return re.sub(r'(?<="place": ")[^"]+', "a boot", text)
 
 
+def write_lines(file: Path, values: list[Any]) -> None:
+    file.write_text(neutral("".join(json.dumps(value) + "\n" for value in values)))
+
+
 def record_hosts(checkout: Path, folder: Path) -> None:
-    lines = (json.dumps(line) + "\n" for line in hosts.isolated(hosts.record, str(checkout)))
-    (folder / "hosts.jsonl").write_text(neutral("".join(lines)))
+    records = hosts.isolated(hosts.record, str(checkout))
+    write_lines(INTERFACE / "hosts.jsonl", [record for record in records if "output" in record])
+    write_lines(folder / "hosts.jsonl", [record for record in records if "output" not in record])
 
 
 def record_schema(checkout: Path, folder: Path) -> None:
     with tempfile.TemporaryDirectory(prefix="etcdtui-") as home:
-        (folder / "schema.jsonl").write_text(
-            Release(checkout, Path(home)).ask((HERE / "schema.py").read_text())
-        )
+        lines = Release(checkout, Path(home)).ask((HERE / "schema.py").read_text()).splitlines(True)
+    (folder / "schema.jsonl").write_text(
+        "".join(line for line in lines if not line.startswith('["documents"'))
+    )
+
+    schemas = [json.loads(line) for line in lines]
+    classes = {name: kind for section, name, kind in schemas if section == "classes"}
+    words = words_of_manual(checkout)
+    printed = []
+    for section, place, kind in schemas:
+        if section == "documents" and PRINTED.match(place):
+            types = documented(types_of(kind, classes), words)
+            printed.append([place, {path: sorted(own) for path, own in types.items()}])
+    write_lines(INTERFACE / "printed.jsonl", printed)
 
 
 def record(checkout: Path, folder: Path, home: Path) -> None:
-    """Record all interfaces of a checkout."""
+    """Record everything that needs no SSH hosts."""
     release = Release(checkout, home)
 
     def packed(data: bytes) -> bytes:
         return zlib.compress(neutral(zlib.decompress(data).decode(), str(home)).encode())
 
-    def write(name: str, value: Any) -> None:
+    def write(name: str, value: Any, into: Path = folder) -> None:
         text = value if isinstance(value, str) else json.dumps(value, indent=1) + "\n"
-        (folder / name).write_text(neutral(text, str(home)), encoding="utf-8")
+        (into / name).write_text(neutral(text, str(home)), encoding="utf-8")
 
     commands = json.loads(release.ask(PARSER))
     target = set.intersection(*(set(c["flags"]) for c in commands.values() if "--endpoints=" in c["flags"]))
@@ -160,14 +162,14 @@ def record(checkout: Path, folder: Path, home: Path) -> None:
         own = [flag for flag in command["flags"] if not target <= set(command["flags"]) or flag not in target]
         shared = ["*"] if target <= set(command["flags"]) else []
         lines[name] = " ".join([*command["places"], *shared, *own])
-    write("commands.json", lines)
+    write("commands.json", lines, INTERFACE)
     write(
         "released.txt",
         subprocess.check_output(["git", "-C", checkout, "log", "-1", "--format=%cI"], text=True),
     )
-    write("exit_codes.json", {line: release.run(*line.split())[0] for line in CODES})
+    write("exit_codes.json", {line: release.run(*line.split())[0] for line in CODES}, INTERFACE)
     write("keymap.json", json.loads(release.ask(KEYMAP)))
-    write("words.json", json.loads(release.ask(WORDS)))
+    write("words.json", json.loads(release.ask(WORDS)), INTERFACE)
     write("wizard.yaml", release.ask(WIZARD))
     shutil.copy(checkout / "config.example.yaml", folder)
     shutil.copy(checkout / "themes/dark.yaml", folder / "theme.yaml")
@@ -178,13 +180,15 @@ def record(checkout: Path, folder: Path, home: Path) -> None:
         for name, words in OUTPUTS.items():
             text = release.cluster(*words, "-o", "json")[1]
             result[name] = fields(json.loads(text[min(text.index(c) for c in "[{" if c in text) :]))
-        write("json.json", result)
+        audit = release.state("audit.jsonl")[0].read_text().splitlines()
+        result["audit"] = fields([json.loads(line) for line in audit])
+        shown = words_of_manual(checkout)
+        write("json.json", {name: documented(types, shown) for name, types in result.items()}, INTERFACE)
         for name, words in PLANS.items():
             release.cluster(*words, "--save", str(home / f"{name}.json"))
             write(f"plan-{name}.json", (home / f"{name}.json").read_text())
         release.cluster("snapshot", "save")
-        if "purge" in commands:
-            stored.record_deletions(release, folder, write)
+        stored.record_deletions(release, folder, write)
         # The step before has added a member.
         write("interrupted.json", release.interrupt(2, "scale", "5", "--local", "--dir", str(release.data)))
         for file in release.state("snapshots/*/*.json"):
@@ -198,12 +202,11 @@ def record(checkout: Path, folder: Path, home: Path) -> None:
         write("cluster.json", (release.data / "cluster.json").read_text())
     finally:
         release.run("demo", "--stop", "--dir", str(release.data))
-    if "harden" in commands:
-        stored.record_v2_keys(release, write)
-        stored.record_held(release, write)
-    if "certs rotate-ca" in commands:
-        stored.record_rotation(release, folder)
-        stored.record_annotations(release, write)
+    stored.record_v2_keys(release, write)
+    stored.record_held(release, write)
+    stored.record_rotation(release, folder)
+    stored.record_annotations(release, write)
+    stored.record_state(release, folder, write)
 
 
 if __name__ == "__main__":

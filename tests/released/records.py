@@ -10,7 +10,9 @@ def _date(folder: Path) -> str:
 
 
 RELEASES = sorted((file.parent for file in Path(__file__).parent.glob("*/released.txt")), key=_date)
-"""Oldest first."""
+"""The folders with the data that each release has stored, oldest first."""
+INTERFACE = Path(__file__).parent / "interface"
+"""The folder with the documented interface of the newest release."""
 
 
 def read(file: Path) -> Any:

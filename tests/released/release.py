@@ -55,10 +55,9 @@ class Release:
 
     def start_cluster(self) -> None:
         """Start a cluster that outlives its console."""
-        keep = "--keep-running" if "--keep-running" in self.run("demo", "--help")[1] else "--keep"
         master, slave = pty.openpty()
         with self.start(
-            "demo", keep, "--dir", str(self.data), stdin=slave, stdout=slave, stderr=slave
+            "demo", "--keep-running", "--dir", str(self.data), stdin=slave, stdout=slave, stderr=slave
         ) as console:
             threading.Thread(target=lambda: list(_chunks(master)), daemon=True).start()
             while self.cluster("status")[0] or self._has_empty_history():

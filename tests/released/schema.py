@@ -1,6 +1,6 @@
 """Derives the schemas of stored data and JSON output from the source of the etcdtui that is imported.
 
-Run as a script, it prints them. It must work with every release, so it knows few names and no modules.
+Run as a script, it prints them.
 Classes are described by their annotations. Dictionaries are followed from the call that writes them back to
 their literals, through all branches. A value that cannot be followed is "any", and only its key is recorded.
 
@@ -441,25 +441,19 @@ def documents():
 
 
 def arguments():
-    """Yield each step and check with its arguments. Before these were structs, each use had its own dict."""
-    if "etcdtui.ops.arguments.base" in sources():
-        for module in (name for name, text in sources().items() if "StepArgs" in text or "CheckArgs" in text):
-            importlib.import_module(module)
-        base = sys.modules["etcdtui.ops.arguments.base"]
-        yield from ((f"step {name}", [kind]) for name, kind in base.VERBS.items())
-        yield from ((f"check {name}", [kind]) for name, kinds in base.CHECKS.items() for kind in kinds)
-        return
-    for scope in (scope for scope in functions(r"\b(Step|Check)\(") if ".ops." in scope.module):
-        for node in (node for node in walk(scope.function) if called(node) in ("Step", "Check")):
-            (use,) = scope.infer(node)
-            yield from ((f"{called(node).lower()} {name}", use["args"]) for name in words(use["name"]))
+    """Yield each step and check with the struct of its arguments."""
+    for module in (name for name in sources() if name.startswith("etcdtui.ops.")):
+        importlib.import_module(module)
+    base = sys.modules["etcdtui.ops.arguments.base"]
+    yield from ((f"step {name}", [kind]) for name, kind in base.VERBS.items())
+    yield from ((f"check {name}", [kind]) for name, kinds in base.CHECKS.items() for kind in kinds)
 
 
 def history():
     """Return the classes of the history's records, by table."""
     for module in (name for name, text in sources().items() if "INTO snapshots" in text):
         names = Names(module)
-        return {"snapshots": names.get("ClusterState") or names["ClusterSnapshot"], "events": names["Event"]}
+        return {"snapshots": names["ClusterState"], "events": names["Event"]}
     return {}
 
 

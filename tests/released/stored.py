@@ -83,11 +83,11 @@ def record_held(release, write) -> None:
         write("held-served.json", [status["Status"]["header"] for status in statuses])
         held("intact", 0)
         for name in ("n1", "n2", "n3"):
-            provider.plan_kill(name).run()
+            provider.lifecycle.plan_kill(name).run()
         wait_until(lambda: all(node.run_state.has_ended for node in provider.nodes()), "stopped", 30, 0.1)
         for name in ("n1", "n2"):
             shutil.rmtree(provider.directory / name / "member")
-            provider.start_node(name)
+            provider.lifecycle.plan_start(name).run()
         ready(session, 3, 2)
         held("lost", 1)
 
@@ -122,3 +122,15 @@ def record_annotations(release, write) -> None:
         _require(release.run("settings", "set", "max-wals=6", *words, "--override=p"))
         _require(release.run("stop-all", *words, "--override=p"))
         write("kubernetes.json", {**stages, "stopped": objects()})
+
+
+def record_state(release, folder, write) -> None:
+    """Record the small files that the other recordings have left in the state directory."""
+    (root,) = (file.parent for file in release.state("audit.jsonl"))
+    for pattern in ("members/*.json", "clusters/*.json", "processes/*.json", "own-errors"):
+        for file in root.glob(pattern):
+            name = "state" / file.relative_to(root)
+            (folder / name).parent.mkdir(parents=True, exist_ok=True)
+            # A percent sign is from an address, which is only another name of a cluster.
+            if "%" not in file.name:
+                write(name, file.read_text())

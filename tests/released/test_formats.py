@@ -11,7 +11,6 @@ from etcdtui.errors import NodeError
 from etcdtui.model.cluster import BackupState
 from etcdtui.model.views.column_choice import ColumnChoice
 from etcdtui.ops.engine.records import last_seen
-from etcdtui.providers.capabilities import ManagesNodes
 from etcdtui.runtime.monitoring.backups import last_state, state_file
 from etcdtui.ui.widgets import column_store
 from tests.ops.worlds import CLUSTER, simple
@@ -60,15 +59,15 @@ def test_archive_note_in_a_newer_format_is_refused(stage: Stage) -> None:
     row = ready(session, 3).find("m2")
     done(session.execute(session.prepare("stop-node", row)))
     provider = session.provider
-    assert isinstance(provider, ManagesNodes) and row is not None and row.node is not None
-    provider.plan_archive(row.node.name, "a").run()
+    assert provider.data is not None and row is not None and row.node is not None
+    provider.data.plan_archive(row.node.name, "a").run()
     (note,) = stage.root.glob("data/*shelf-a/node.json")
     number(note, 2)
     with pytest.raises(NodeError, match=r"node\.json: written by a newer etcdtui"):
-        provider.plan_unarchive(row.node.name, "a").run()
+        provider.data.plan_unarchive(row.node.name, "a").run()
     assert (stage.root / "data/m2/member").is_file(), "the fence stays"
     assert (note.parent / "member/wal").is_dir()
     number(note, 1)
-    provider.plan_unarchive(row.node.name, "a").run()
+    provider.data.plan_unarchive(row.node.name, "a").run()
     assert (stage.root / "data/m2/member").is_dir()
     session.close()

@@ -1,4 +1,4 @@
-"""Compares today's JSON values and plans on SSH hosts with the recordings of all releases."""
+"""Compares today's JSON values on SSH hosts with the newest release's, and runs the plans of all releases."""
 
 import json
 import os
@@ -15,7 +15,7 @@ from etcdtui.ops.engine.plan import read_file
 from etcdtui.ops.shared.backups import snapshots
 from tests.cli.command import Cli, environment
 from tests.released.hosts import ADDRESSES, ALIASES, HOME, NAMESPACES, OUTPUTS, PROFILES, comparable, isolated
-from tests.released.records import RELEASES
+from tests.released.records import INTERFACE, RELEASES
 from tests.support.sshd import programs
 from tests.support.tools import OLD, etcd
 
@@ -47,7 +47,7 @@ def find_breaks(hosts, *profiles):
     """Return a line for each difference from the recordings."""
     records = [
         {"release": release.name, **json.loads(line.replace(HOME, str(hosts.root)))}
-        for release in RELEASES
+        for release in (*RELEASES, INTERFACE)
         for line in (release / "hosts.jsonl").read_text().splitlines()
     ]
     hosts.configure("swapped", ALIASES, aliases=ALIASES[::-1])
@@ -106,38 +106,18 @@ class Replay:
             self.session.diagnosis.check_health(state).objects(),
         )
         for command, rows in zip(OUTPUTS, outputs, strict=True):
-            today, released = by_address(comparable(rows)), {}
-            for record in self.own("output"):
-                if (record["situation"], record["command"]) == (self.situation, command):
-                    # If releases disagree, the latest one applies.
-                    rows_then = by_address(record["output"])
-                    released = {key: released.get(key, {}) | row for key, row in rows_then.items()}
-            if self.saw_one_host:
-                released = self.corrected(command, released)
+            outputs_then = {(r["situation"], r["command"]): r["output"] for r in self.own("output")}
+            today, released = by_address(comparable(rows)), by_address(outputs_then[self.situation, command])
             if today.keys() != released.keys():
                 yield f"{command}: had rows for {list(released)}, now for {list(today)}"
             for address in today.keys() & released.keys():
                 expected, row = released[address], today[address]
                 if "node" in expected:
-                    listed = {ADDRESS_OF[host]: host for host in PROFILES[self.profile]}
-                    expected = {"host": listed.get(address, address), **expected}
                     found = state.find(expected["host"])
                     if found is None or not found.node.is_named(expected["node"]):
                         yield f"{expected['host']} is not accepted as an argument"
                 for key in (key for key, value in expected.items() if row.get(key, "gone") != value):
                     yield f"{command} {address} .{key}: was {expected[key]!r}, is {row.get(key, 'gone')!r}"
-
-    def corrected(self, command, released):
-        """Expect all three hosts, and the names that they have while they run."""
-        if command == "members" and self.situation == "down":
-            return released
-
-        up = [r for r in self.own("output") if (r["situation"], r["command"]) == ("up", command)]
-        names = ("name", "node") if self.situation == "down" else ("name", "node", "id")
-        return {
-            address: released.get(address, {}) | {key: row[key] for key in names if key in row}
-            for address, row in by_address(up[-1]["output"]).items()
-        }
 
     def saved(self):
         for record in (record for record in self.records if "saved" in record):

@@ -1,4 +1,4 @@
-"""Compares today's stored types and JSON output with the schemas of each release; see `schema.py`."""
+"""Compares today's stored types with each release's, and its JSON output with the newest release's."""
 
 import json
 import re
@@ -10,17 +10,12 @@ import pytest
 from etcdtui.ops.arguments.base import CHECKS, VERBS
 from etcdtui.runtime.monitoring.history import decode
 from tests.released import schema
-from tests.released.records import RELEASES
+from tests.released.json_paths import types_of
+from tests.released.records import INTERFACE, RELEASES
 
 EXPLAINED = {
-    # Migrated: `history.decode` and `plan_migration.saved_plan`.
+    # Migrated when the history is read.
     "snapshots .facts.settings.*.problems[]: now object": "3a9ec6c3",
-    "cli.acting.save .members: gone": "5f83ce5",
-    # Later releases disagree, and the newest counts.
-    "cli.acting._carry_out .plan: now object": "5f83ce5",
-    # `doctor -o json` crashed in that release, so the release before it counts.
-    "cli.commands.status.doctor [].*: gone": "b8a8d818",
-    "cli.commands.status.doctor [].manual: now str": "b8a8d818",
     # Old records with these fields are read, and nothing shows the fields any more.
     "snapshots .measures.*.*certificate_end: gone": "0d5309f4",
     "snapshots .rows[].reading.denied: gone": "f19b4703",
@@ -33,15 +28,8 @@ EXPLAINED = {
     "step restore.stage .*: now required": "3a9ec6c3",
     "step node.reconfigure .member: now unset": "3a9ec6c3",
     "step snapshot.check .copy_of: now unset": "3a9ec6c3",
-    **{
-        f"cli.results.print_outcome .{key}: gone": "1838f27"
-        for key in ("behind", "hash", "member", "sha256", "size")
-    },
 }
 """Differences that break nothing, with the last release that each applies to. ``*`` matches a name."""
-
-SPLIT_OFF = {"ops.engine.records.store.to_json": "providers.process_identity.to_json"}
-"""The places that still write some of their documents, with the new place of the others."""
 
 
 @cache
@@ -50,39 +38,6 @@ def recorded(release):
     for section, name, value in map(json.loads, (release / "schema.jsonl").read_text().splitlines()):
         sections.setdefault(section, {})[name] = value
     return sections
-
-
-def paths(kind, classes, path="", parents=()):
-    """Yield each path in a schema with each type that it can have. Enum values count as paths."""
-    match kind:
-        case str() if kind in classes:
-            if kind not in parents:
-                yield from paths(classes[kind], classes, path, (*parents, kind))
-            else:
-                yield path, "any"
-            return
-        case str():
-            own, inner = {"int": "number", "float": "number"}.get(kind, kind), []
-        case dict():
-            own, inner = "object", [(f".{name}", item) for name, item in kind.items()]
-        case ["map", _, item]:
-            own, inner = "object", [(".*", item)]
-        case ["enum", *values]:
-            own, inner = "", [(end, type(value).__name__) for value in values for end in ("", f"={value}")]
-        case [word, *items]:
-            own, inner = (
-                ("", [("", i) for i in items]) if word == "or" else ("list", [("[]", i) for i in items])
-            )
-    yield from [(path, own)] if own else ()
-    for name, item in inner:
-        yield from paths(item, classes, path + name, parents)
-
-
-def types_of(kind, classes):
-    result = {}
-    for path, own in paths(kind, classes):
-        result.setdefault(path, set()).add(own)
-    return result
 
 
 def breaks(old, new):
@@ -137,33 +92,32 @@ def newly_required(name, old):
     return [f"{path}: now required" for path in min(missing, key=len, default=())]
 
 
-def place_of(document):
-    """Return the function that writes a document, without its floor: some releases have none."""
-    return re.sub(r"^ops\.(actions|shared)\.", "ops.", document.rstrip("'"))
-
-
 def differences(release, today):
-    for section in ("history", "arguments", "documents"):
+    for section in ("history", "arguments"):
         current = {name: types_of(kind, today["classes"]) for name, kind in today[section].items()}
         for name, kind in release[section].items():
             old = types_of(kind, release["classes"])
-            if section == "documents":
-                # One function can write several documents. If it has moved, any document may be its own.
-                places = (place_of(name), SPLIT_OFF.get(place_of(name)))
-                own = [new for key, new in current.items() if place_of(key) in places] or current.values()
-                least = min(len(old.keys() - new.keys()) for new in own)
-                lines = min(
-                    (breaks(old, new) for new in own if len(old.keys() - new.keys()) == least), key=len
-                )
-            else:
-                lines = breaks(old, current.get(name, {}))
+            lines = breaks(old, current.get(name, {}))
             lines += newly_required(name, old) if section == "arguments" else []
             yield from (f"{name} {line}" for line in lines)
 
 
+def lost_output(today):
+    current = {name: types_of(kind, today["classes"]) for name, kind in today["documents"].items()}
+    for place, types in map(json.loads, (INTERFACE / "printed.jsonl").read_text().splitlines()):
+        old = {path: set(own) for path, own in types.items()}
+        # One function can write several documents. If it has moved, any document may be its own.
+        own = [new for name, new in current.items() if name.rstrip("'") == place.rstrip("'")]
+        own = own or current.values()
+        least = min(len(old.keys() - new.keys()) for new in own)
+        lines = min((breaks(old, new) for new in own if len(old.keys() - new.keys()) == least), key=len)
+        yield from (f"{place} {line}" for line in lines)
+
+
 @pytest.mark.slow
-def test_no_released_field_is_lost_or_changes_its_type():
-    today, names, wrong = schema.derive(), [release.name for release in RELEASES], []
+def test_no_stored_or_documented_field_is_lost_or_changes_its_type():
+    today, names = schema.derive(), [release.name for release in RELEASES]
+    wrong = list(lost_output(today))
     for at, release in enumerate(RELEASES):
         explained = "|".join(re.escape(line) for line, last in EXPLAINED.items() if last in names[at:])
         pattern = re.compile(explained.replace(r"\*", r"[\w*]*"))

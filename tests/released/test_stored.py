@@ -33,6 +33,10 @@ from tests.released.records import RELEASES, read
 from tests.support.consoles import done, prepare
 from tests.support.etcd import etcdctl
 
+with_annotations = pytest.mark.parametrize(
+    "release", [own for own in RELEASES if (own / "kubernetes.json").exists()], ids=lambda path: path.name
+)
+
 
 @pytest.fixture(params=RELEASES[3:], ids=lambda path: path.name)
 def release(request):
@@ -91,7 +95,7 @@ def test_record_of_held_data_equals_what_etcd_reported(release):
     assert held_before.load(state) == held_before.HeldBefore()
 
 
-@pytest.mark.parametrize("release", RELEASES[5:], ids=lambda path: path.name)
+@pytest.mark.parametrize("release", RELEASES[5:-1], ids=lambda path: path.name)
 def test_ssh_hints_are_found_for_their_host(release):
     stored = json.loads((release / "hosts.jsonl").read_text().splitlines()[-1])["hints"]
     paths.save_record(paths.of_profile("hints", "prod", ".json"), json.dumps(stored))
@@ -121,6 +125,7 @@ def test_released_successor_links_to_a_new_one_unless_its_format_is_newer(releas
         was_replaced_by(old, 7)
 
 
+@with_annotations
 def test_annotations_keep_their_meaning(release):
     stages = read(release / "kubernetes.json")
     assert all(map(_is_marked, stages["unfinished"].values()))
@@ -132,6 +137,7 @@ def test_annotations_keep_their_meaning(release):
     assert changed["data"] | backup == stages["running"]["ConfigMap"]["data"] != changed["data"]
 
 
+@with_annotations
 @pytest.mark.parametrize("reader", [read_set, _is_marked, lambda data: _backup("statefulset", data, "1")])
 def test_annotations_in_a_newer_format_are_refused(release, reader):
     data = read(release / "kubernetes.json")["stopped"]["StatefulSet"]
@@ -143,6 +149,7 @@ def test_annotations_in_a_newer_format_are_refused(release, reader):
         reader(data)
 
 
+@with_annotations
 def test_format_is_written_outside_the_pod_template(release):
     data = read(release / "kubernetes.json")["running"]["StatefulSet"]
     contents = {"container": "{}"}
