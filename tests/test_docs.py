@@ -6,7 +6,6 @@ import shlex
 import shutil
 import subprocess
 import sys
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -102,14 +101,6 @@ def apply(recipe: Block, root: Path) -> None:
     file.write_text(text)
 
 
-RELEASED_FINDING = """--- etcdtui/model/findings/__init__.py
-+def _elections(state: ClusterState) -> Iterator[Finding]:
-+    yield (_ok if state.answers else _warning)("released recipe", "")
- _CHECKS: tuple[_Check, ...] = (
-+    _elections,
-"""
-
-
 @pytest.mark.timeout(180)
 @pytest.mark.slow
 def test_recipes_work(demo: Cli, tmp_path: Path) -> None:
@@ -119,7 +110,6 @@ def test_recipes_work(demo: Cli, tmp_path: Path) -> None:
     for block in blocks(ROOT / "docs/architecture.md"):
         if block.language in ("python", "diff"):
             apply(block, copy)
-    apply(replace(block, language="diff", text=RELEASED_FINDING), copy)
 
     def run(*argv: str, module: str = "etcdtui") -> str:
         command = [sys.executable, "-m", module, *argv]
@@ -130,7 +120,7 @@ def test_recipes_work(demo: Cli, tmp_path: Path) -> None:
         return done.stdout
 
     report = json.loads(run("health", "demo", "-o", "report"))
-    assert {"raft term", "released recipe"} <= {finding["check"] for finding in report["findings"]}
+    assert "raft term" in {finding["check"] for finding in report["findings"]}
     (copy / "tests").symlink_to(ROOT / "tests")
     replayed = run("show", "tests/incidents/recorded/two-discovery-methods.yaml", module="tests.incidents")
     assert "has both discovery-srv and initial-cluster" in replayed.splitlines()[1]

@@ -173,7 +173,7 @@ def test_stale_replica_is_not_promoted_after_recover_quorum(cli):
             wait_until(lambda: stored_position(urls[0]) >= position, "n1 has the primary's position")
             primary.crash()
             for name in ("n2", "n3"):
-                provider.plan_kill(name).run()
+                provider.lifecycle.plan_kill(name).run()
                 shutil.rmtree(cli.demo / name)
             replica.start()
 

@@ -57,6 +57,6 @@ def test_recover_quorum_keeps_all_data_of_the_newest_survivor(aged_trio, cli):
         *lost, survivor = aged_trio.current_names
         for name in lost:
             shutil.rmtree(cli.demo / name)
-        provider.start_node(survivor)
+        provider.lifecycle.plan_start(survivor).run()
         succeed(cli, "recover-quorum", *CONFIRMED)
         assert_serves([aged_trio.spec.node(survivor).client_url], aged_trio.state)

@@ -177,7 +177,7 @@ class Stage:
             self.halt(node)
         for node in nodes:
             with contextlib.suppress(ProviderError):
-                self.provider.start_node(node)
+                self.provider.lifecycle.plan_start(node).run()
 
     def stays_down(self) -> bool:
         """Return whether it is pointless to wait for a quorum."""
@@ -264,7 +264,7 @@ class Stage:
             items.append(f"{node.name} {node.run_state} {node.detail}")
             if node.run_state is not RunState.RUNNING and self.provider.inspector.logs is not None:
                 with contextlib.suppress(ProviderError):
-                    items += self.provider.log_tail(node.name, 6)
+                    items += self.provider.inspector.logs.log_tail(node.name, 6)
         return items
 
     def await_line(self, process: subprocess.Popen[str], phase: str, step: int, skip: int = 0) -> bool:

@@ -11,6 +11,7 @@ from etcdtui.ops.engine.plan import Plan, Step, with_guard
 from etcdtui.ops.engine.preconditions import Facts, RunningChecks, current_answers
 from etcdtui.ops.engine.runner import Hooks, Runner
 from etcdtui.ops.preconditions import all_preconditions
+from tests.support.fake import FakeProvider
 
 
 def facts_of(plan, request, **fields):
@@ -25,13 +26,13 @@ def reviewed(plan, request, *checks, **fields):
 
 def review(plan, state):
     """Return the answers that a review shows in this state."""
-    return current_answers(all_preconditions(), facts_of(plan, Request(state, None)))
+    return current_answers(all_preconditions(), facts_of(plan, Request(state, FakeProvider())))
 
 
 def asked_before(plan, index, state, *names):
     """Return the answers of the live preconditions before a step. `names` selects some preconditions."""
     table = [entry for entry in all_preconditions() if not names or entry.name in names]
-    running = RunningChecks(table, lambda *_: facts_of(plan, Request(state, None)), None)
+    running = RunningChecks(table, lambda *_: facts_of(plan, Request(state, FakeProvider())), None)
     return running.ask_live(plan, index, state).answers
 
 

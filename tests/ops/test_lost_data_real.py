@@ -157,11 +157,11 @@ def test_state_recorded_for_an_earlier_cluster_does_not_block_a_start(tmp_path: 
 def test_wiped_voter_is_not_treated_as_new_because_of_outdated_peer_data(tmp_path: Path) -> None:
     """n3 was down when n1 first started, and is now the only member that has data."""
     with cluster(tmp_path / "c", launch=False) as provider:
-        provider.start_node("n2")
-        provider.start_node("n3")
+        provider.lifecycle.plan_start("n2").run()
+        provider.lifecycle.plan_start("n3").run()
         put(provider, "n2", 1)
-        provider.stop_node("n3", 10)
-        provider.start_node("n1")
+        provider.lifecycle.plan_stop("n3", 10).run()
+        provider.lifecycle.plan_start("n1").run()
         put(provider, "n1", 20)
         provider.shutdown(everything=True)
         for name in ("n1", "n2"):
@@ -180,7 +180,7 @@ def test_wiped_voter_is_not_treated_as_new_because_of_outdated_peer_data(tmp_pat
 def test_new_cluster_is_started_node_by_node(tmp_path: Path) -> None:
     """The first node is waiting for a quorum. It has a data directory, but nothing is committed yet."""
     with cluster(tmp_path / "c", launch=False) as provider:
-        provider.start_node("n1")
+        provider.lifecycle.plan_start("n1").run()
         wait_until((data(provider, "n1") / "member/snap/db").exists, "n1 has data")
         with console(provider, tmp_path) as session:
             planned = prepare(session, "start-all")
@@ -229,7 +229,7 @@ def test_only_member_with_data_is_not_replaced(tmp_path: Path) -> None:
         provider.shutdown(everything=True)
         for name in ("n1", "n2"):
             shutil.rmtree(data(provider, name))
-            LocalProvider(provider.directory).start_node(name)
+            LocalProvider(provider.directory).lifecycle.plan_start(name).run()
         wait_until(lambda: keys(provider, "n1") == 0, "the emptied ones have elected a leader")
         with console(provider, tmp_path) as session:
             ready(session, answering=2)
@@ -257,7 +257,7 @@ def test_wiped_first_node_of_a_grown_cluster_does_not_bootstrap_again(tmp_path: 
             assert [node.name for node in again.nodes() if node.pid] == ["n2"]
             assert any(note.startswith("n1 holds no data, and n2 has some") for note in again.notes)
             with pytest.raises(NodeError, match="n1 holds no data, and n2 has some"):
-                again.start_node("n1")
+                again.lifecycle.plan_start("n1").run()
             again.shutdown(everything=True)
 
 
@@ -337,7 +337,7 @@ def test_member_with_a_damaged_wal_is_replaced_instead_of_started(tmp_path: Path
         wait_healthy(provider)
         put(provider, "n1", 10)
         # A leader that stops with the others may commit an entry that only its own files prove.
-        provider.plan_stop("n2").run()
+        provider.lifecycle.plan_stop("n2").run()
         wait_until(lambda: keys(provider, "n1") == keys(provider, "n3") == 10, "the others have caught up")
         provider.shutdown(everything=True)
         (wal,) = data(provider, "n2").glob("member/wal/*.wal")

@@ -6,7 +6,7 @@ import pytest
 
 from etcdtui.errors import EtcdError, ProviderError, UsageError
 from etcdtui.etcd.access import Credentials
-from etcdtui.providers.base import HasNodes, Provider, StartStop
+from etcdtui.providers.base import Provider
 from etcdtui.providers.certs.client import load_tls
 from etcdtui.providers.endpoints import EndpointsProvider
 from tests.support.etcd import running
@@ -17,7 +17,7 @@ from tests.support.tools import OLD_TOO
 def test_provider_has_no_node_capabilities() -> None:
     provider = EndpointsProvider("prod", ["a:2379", "http://a:2379", "https://b:2379"])
     assert isinstance(provider, Provider)
-    assert not any(isinstance(provider, protocol) for protocol in (HasNodes, StartStop))
+    assert provider.observer.nodes is None
     assert provider.lifecycle is None and provider.inspector.logs is None
     assert (provider.name, provider.kind) == ("prod", "endpoints")
     assert provider.seeds() == ("http://a:2379", "https://b:2379")

@@ -19,7 +19,6 @@ from etcdtui.model.state.quorum import quorum_status
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.records.store import PlanStore
-from etcdtui.providers.base import StartStop
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.providers.local.provider import LocalProvider
@@ -85,7 +84,7 @@ def test_wait_ends_when_a_member_stops(local: LocalProvider, tmp_path: Path, mon
 
         def subscribe_and_stop(callback):
             unsubscribe = subscribe(callback)
-            local.stop_node("n3", 30)
+            local.lifecycle.plan_stop("n3", 30).run()
             return unsubscribe
 
         monkeypatch.setattr(session, "subscribe", subscribe_and_stop)
@@ -203,7 +202,6 @@ def test_stop_all_requires_an_override_and_start_all_recovers(local: LocalProvid
 def test_read_only_session_exposes_no_mutating_calls(local: LocalProvider, tmp_path: Path) -> None:
     with opened(local, tmp_path, read_only=True) as (session, watch):
         _, shot = watch.until(ready(3))
-        assert not isinstance(session.provider, StartStop)
         assert session.provider.lifecycle is None
         assert [a for a in session.actions() if a.mutating] == []
         for action in ("start-node", "stop-node", "restart-node", "kill-node", "stop-all", "start-all"):
@@ -257,7 +255,7 @@ def test_health_report_marks_a_killed_member_unhealthy(local: LocalProvider, tmp
         wait_until(lambda: session.diagnosis.check_health().healthy, "the check finds it healthy")
         report = session.diagnosis.check_health()
         assert [e.name for e in report.endpoints] == ["n1", "n2", "n3"]
-        local.plan_kill("n2").run()
+        local.lifecycle.plan_kill("n2").run()
         after = session.diagnosis.check_health()
         assert not after.healthy
         assert [e.health for e in after.endpoints] == [True, False, True]
@@ -268,7 +266,7 @@ def test_fresh_polls_while_the_session_is_paused(local: LocalProvider, tmp_path:
         watch.until(ready(3))
         session.paused = True
         _, shot = watch.until(lambda s: s.paused)
-        local.plan_kill("n3").run()
+        local.lifecycle.plan_kill("n3").run()
         fresh = session.fresh(5)
         assert not row_named(fresh, "n3").reading.answered
         assert shot.paused

@@ -31,6 +31,7 @@ from etcdtui.tasks import Tasks
 from tests.ops.reviews import review, reviewed
 from tests.ops.worlds import CLUSTER, simple
 from tests.support.consoles import cluster, console, do, done, ready
+from tests.support.fake import FakeProvider
 from tests.support.waiting import wait_until
 
 STATE = simple(3)
@@ -84,7 +85,9 @@ def test_diagnosis_names_the_file_that_it_could_not_open(name, monkeypatch):
 def test_only_plans_that_endanger_unseen_data_are_refused(verb, down, refusals, warnings):
     plan = Plan("1", "any", "", STATE.name, CLUSTER, (Step(verb, {}, "", ""),))
     state = simple(3, down)
-    plan = reviewed(plan, Request(state, None), check_records_readable, unreadable_records=("damaged",))
+    plan = reviewed(
+        plan, Request(state, FakeProvider()), check_records_readable, unreadable_records=("damaged",)
+    )
     assert (sum(not verdict.ok for verdict in review(plan, state)), len(plan.notes)) == (
         refusals,
         warnings,

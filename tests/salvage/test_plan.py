@@ -23,7 +23,7 @@ pytestmark = pytest.mark.timeout(180)
 
 
 def database_of(provider, name):
-    return Path(provider.data_files(name).path) / "member/snap/db"
+    return Path(provider.data.data_files(name).path) / "member/snap/db"
 
 
 def damage_database(provider, name):
@@ -44,9 +44,9 @@ def test_only_member_is_salvaged_and_its_data_is_archived(tmp_path, version):
         while True:
             done(do(session, "start-node", "n1"))
             etcdctl(provider, "put", "color", "red")
-            provider.plan_kill("n1").run()
+            provider.lifecycle.plan_kill("n1").run()
             wait_until(lambda: session.fresh(3).node("n1").run_state.has_ended, "n1 has exited")
-            if not wal_ends_at_a_sector_boundary(Path(provider.data_files("n1").path)):
+            if not wal_ends_at_a_sector_boundary(Path(provider.data.data_files("n1").path)):
                 break
         damage_database(provider, "n1")
         damaged = database_of(provider, "n1").read_bytes()

@@ -16,10 +16,6 @@ class FakeProvider(Provider):
 
     tools = None
 
-    def __getattr__(self, name):
-        # Unlike a real provider, it has no fallback for the method names of earlier releases.
-        raise AttributeError(name)
-
     def _methods(self, names):
         return {
             name: method for name in names if name[0] != "_" and callable(method := getattr(self, name, None))

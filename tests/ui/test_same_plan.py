@@ -8,7 +8,6 @@ import re
 from contextlib import closing
 from dataclasses import replace
 from pathlib import Path
-from types import SimpleNamespace
 
 import pytest
 from textual.widgets import Input
@@ -28,13 +27,12 @@ from etcdtui.ui.screens.action import Form
 from tests.chaos.stage import staged
 from tests.cli.command import environment
 from tests.model.build import snapshot, up
+from tests.ops.actions.nodes.planning import Bare
 from tests.support.tools import CURRENT, release
 from tests.ui.pilot import escape_until, until
 
 STATE = snapshot([up(1, revision=40)])
-REQUEST = Request(
-    STATE, SimpleNamespace(kind="endpoints"), STATE.rows[0], {}, "p1", Snapshots("/backups", keep=14)
-)
+REQUEST = Request(STATE, Bare(), STATE.rows[0], {}, "p1", Snapshots("/backups", keep=14))
 
 
 @pytest.mark.parametrize("action", ACTIONS, ids=lambda action: action.id)

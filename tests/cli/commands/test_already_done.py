@@ -11,11 +11,11 @@ def test_start_of_a_node_that_restarted_meanwhile_is_unchanged(demo, monkeypatch
     execute, decide = Session.execute, actions.decide
 
     def restart_then_execute(session, plan, **options):
-        session.provider.start_node("n3")
+        session.provider.lifecycle.plan_start("n3").run()
         return execute(session, plan, **options)
 
     def restart_then_decide(args, session, plan):
-        session.provider.start_node("n3")
+        session.provider.lifecycle.plan_start("n3").run()
         session.fresh(5)
         return decide(args, session, plan)
 

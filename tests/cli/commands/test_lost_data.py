@@ -52,12 +52,12 @@ class Stage:
     def kill(self, *names):
         for name in names:
             if node(self.provider, name).pid:
-                self.provider.plan_kill(name).run()
+                self.provider.lifecycle.plan_kill(name).run()
         wait_until(lambda: not any(node(self.provider, name).pid for name in names), "they have exited")
 
     def start(self, *names):
         for name in names:
-            self.provider.start_node(name)
+            self.provider.lifecycle.plan_start(name).run()
 
     def wipe(self, *names):
         self.kill(*names)
@@ -144,7 +144,7 @@ def test_only_copy_is_named_protected_and_recovered(cli):
 def test_copy_in_the_wal_of_an_unknown_cluster_is_recovered(cli, version, then):
     with staged(cli, version, NEVER_FLUSH) as stage:
         stage.empty_majority()
-        assert stage.provider.inspect_data("n1").revision < KEYS
+        assert stage.provider.inspector.inspect_data("n1").revision < KEYS
         if "overtaken" in then:
             while stage.call("n2", lambda api: api.status(5)).raft_term < 6:
                 stage.kill("n2", "n3")
@@ -259,7 +259,7 @@ def test_empty_nodes_do_not_start_beside_writes_that_are_only_in_the_wal(cli):
     with staged(cli, options=NEVER_FLUSH) as stage:
         stage.kill("n1")
         stage.wipe("n2", "n3")
-        data = stage.provider.inspect_data("n1")
+        data = stage.provider.inspector.inspect_data("n1")
         assert data.revision == 1 and data.unapplied_writes >= KEYS
         assert "n2 holds no data, and n1 has some" in stage.run("start n2 demo --yes --override demo", 3)
         with contextlib.closing(open_demo(cli.demo)) as again:

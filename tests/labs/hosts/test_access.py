@@ -283,9 +283,9 @@ def test_host_lock_is_visible_to_a_console_of_another_user(
         first.settled()
         second.settled()
         for one, other in ((first, second), (second, first)):
-            lock = one.provider.lock_nodes("the first")
+            lock = one.provider.locking.lock_nodes("the first")
             with pytest.raises(NodesLocked):
-                other.provider.lock_nodes("the second")
+                other.provider.locking.lock_nodes("the second")
             lock.release()
 
 

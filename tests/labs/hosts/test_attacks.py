@@ -75,7 +75,7 @@ def test_user_process_named_etcd_is_not_the_member(
             seen.settled()
             assert str(seen.row("n1").node.pid) == real
             assert not any("9999" in url for url in seen.provider.seeds())
-            seen.provider.releases()
+            seen.provider.lifecycle.releases()
         ran = n1.run("cat", "/tmp/fake/ran", check=False).split()
         assert "0" not in ran, "root ran a program of nobody's"
 
@@ -97,7 +97,7 @@ def test_restore_does_not_run_a_tool_that_other_users_can_replace(
 def test_other_users_process_is_not_a_local_node(tmp_path: Path) -> None:
     """Any account can put a stopped node's data directory on its own command line."""
     with demo(tmp_path, nodes=1) as provider:
-        provider.stop_node("n1", 20)
+        provider.lifecycle.plan_stop("n1", 20).run()
         flag = f"--data-dir={tmp_path.resolve()}/n1"
         argv = ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"]
         argv += ["perl", "-e", "$| = 1; print 1; sleep 60", "--", flag]

@@ -76,7 +76,7 @@ def test_restart_is_refused_while_files_or_settings_would_keep_a_member_out(host
     n1, _, n3 = hosts.nodes
     with with_peer_tls(hosts, tmp_path) as (cluster, seen):
         assert read_facts(seen.provider, seen.session.state(), 60).unchecked == ()
-        assert "PRIVATE" not in repr(seen.provider.node_config("n1"))
+        assert "PRIVATE" not in repr(seen.provider.inspector.node_config("n1"))
 
         cluster.issue(n3, days=-1)
         assert f"the peer certificate of n3 ({PEER}/peer.pem) expired" in refusal(seen, "restart-node", "n1")

@@ -49,10 +49,10 @@ def assert_watched(seen: Seen, cluster: DistributionCluster) -> None:
         own.service,
     )
     assert b"etcd_server_quota_backend_bytes 1.07" in seen.session.reader(row.endpoint).metrics(10).metrics
-    log = seen.provider.log_tail("n2", 20)
+    log = seen.provider.inspector.logs.log_tail("n2", 20)
     assert len(log) == 20 and not [line for line in log if "I0102" in line or "etcd-tmp" in line]
     assert sum(line.startswith('{"level"') for line in log) > 15
-    start = read_starts(seen.provider.node_access("n2").read_log(5000))[-1]
+    start = read_starts(seen.provider.inspector.node_access("n2").read_log(5000))[-1]
     assert start.ready_at and start.settings["data-dir"] == own.etcd_dir
 
 

@@ -207,7 +207,7 @@ def test_settings_are_changed_or_refused_for_the_layout(hosts: Lab, tmp_path: Pa
             if words := SETTINGS_BELONG.get(layout.name):
                 assert words in refused(seen, "settings-set", "", settings="quota-backend-bytes=3GiB")
             else:
-                assert "NOPE" in seen.provider.try_settings("n1", {"cipher-suites": "NOPE"})
+                assert "NOPE" in seen.provider.inspector.try_settings("n1", {"cipher-suites": "NOPE"})
                 seen.done("settings-set", settings="quota-backend-bytes=3GiB")
                 assert running_quota(seen.row("n1"), seen.session.reader) == 3 << 30
     finally:

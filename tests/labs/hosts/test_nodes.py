@@ -14,7 +14,7 @@ from etcdtui.errors import GuardRefused
 from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.model.monitoring.log_line import stamp_of
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.providers.capabilities import ManagesNodes
+from etcdtui.providers.base import is_managed
 from etcdtui.providers.ssh.connection.commands.shell import Shell
 from etcdtui.providers.ssh.connection.hints import Subjects
 from etcdtui.providers.ssh.host.host import _Detector
@@ -61,7 +61,7 @@ def drift_of(seen: Seen) -> str:
 def collect(
     provider: SshProvider, node: str, stop: threading.Event, lines: list[str], came: threading.Event
 ) -> None:
-    for line in provider.log_follow(node, stop.is_set):
+    for line in provider.inspector.logs.log_follow(node, stop.is_set):
         lines.append(line)
         came.set()
 
@@ -142,8 +142,10 @@ def test_stop_and_start_send_the_commands_that_were_planned_before_the_stop(
         # A plain process has no command that is known in advance.
         for name, count in (("n1", 1), ("n2", 1), ("n3", 0)):
             seen.settled()
-            assert (seen.provider.plan_restart(name) is not None) == (name == "n2")
-            for plan, reviewed in [(p, p(name)) for p in (seen.provider.plan_stop, seen.provider.plan_start)]:
+            assert (seen.provider.lifecycle.plan_restart(name) is not None) == (name == "n2")
+            for plan, reviewed in [
+                (p, p(name)) for p in (seen.provider.lifecycle.plan_stop, seen.provider.lifecycle.plan_start)
+            ]:
                 operation = plan(name)
                 assert operation.commands == reviewed.commands
                 assert len(reviewed.commands) == count
@@ -172,7 +174,7 @@ def test_queued_unit_start_is_not_reported_as_a_failure(lab: Lab, mixed: LabClus
                 machine.write(file, text)
             machine.run("systemctl", "daemon-reload")
             seen.done("stop-node", "n1")
-            assert seen.provider.start_node("n1") == "n1: started"
+            assert seen.provider.lifecycle.plan_start("n1").run().text == "n1: started"
             seen.until(lambda s: "queued by systemd" in detail_of(s, "n1"))
             seen.settled()
         finally:
@@ -188,8 +190,8 @@ def test_start_succeeds_while_systemd_is_restarting_a_killed_unit(
         for _ in range(3):
             # Reset the start limit, because systemd gives up after five starts in 10 s.
             lab["n1"].run("systemctl", "reset-failed", "kvstore")
-            assert "again" in seen.provider.plan_kill("n1").run().text
-            assert seen.provider.start_node("n1")
+            assert "again" in seen.provider.lifecycle.plan_kill("n1").run().text
+            assert seen.provider.lifecycle.plan_start("n1").run().text
         seen.settled()
 
 
@@ -218,7 +220,7 @@ def test_logs_of_every_kind_are_read_and_followed(lab: Lab, mixed: LabCluster, t
     with opened(lab, tmp_path) as seen:
         seen.settled()
         for name in ("n1", "n2", "n3"):
-            lines = seen.provider.log_tail(name, 50)
+            lines = seen.provider.inspector.logs.log_tail(name, 50)
             assert any("raft" in line or "etcd" in line for line in lines)
             # The journal goes by the arrival of a line, so only a time after this read excludes all of them.
             moment = next_second(lab[name])
@@ -241,14 +243,14 @@ def test_logs_of_every_kind_are_read_and_followed(lab: Lab, mixed: LabCluster, t
             assert not thread.is_alive()
             assert not any("stderr F" in line for line in followed)
             # Read from a point in time on the host's clock.
-            since = seen.provider.log_from(name, moment, 1000)
+            since = seen.provider.inspector.logs.log_from(name, moment, 1000)
             assert (earlier := set(filter(stamp_of, lines))) and earlier.isdisjoint(since)
             assert set(followed) <= set(since)
-            assert seen.provider.log_from(name, moment, 2) == since[:2]
+            assert seen.provider.inspector.logs.log_from(name, moment, 2) == since[:2]
             # All concurrent activity shares one SSH connection per host, including the jump host.
             for machine in (lab.jump, lab[name]):
                 wait_until(partial(has_one_connection, machine), "one connection")
-            assert seen.provider.log_from(name, "2999-01-01 00:00:00", 10) == ()
+            assert seen.provider.inspector.logs.log_from(name, "2999-01-01 00:00:00", 10) == ()
 
 
 @pytest.mark.long
@@ -384,15 +386,18 @@ def test_upgrade_from_34_to_37_and_downgrade_to_35_lose_no_writes(hosts: Lab, tm
     with opened(lab, tmp_path) as seen:
         seen.settled()
         assert {status.version for status in seen.session.state().answers} == {DEBIAN}
-        assert isinstance(seen.provider, ManagesNodes)
-        assert [release.version for release in seen.provider.releases()] == [DEBIAN, *BUILT.values()]
+        assert is_managed(seen.provider)
+        assert [release.version for release in seen.provider.lifecycle.releases()] == [
+            DEBIAN,
+            *BUILT.values(),
+        ]
         with Writer(seen.provider.seeds(), reach=seen.provider.dial) as writer:
             follow_upgrade_path(seen.session)
             assert_no_writes_lost(writer)
         for machine in lab.nodes:
             assert machine.run("readlink", "/opt/etcd").strip().endswith(f"etcd-v{BUILT['3.5']}")
         for name in ("n1", "n2", "n3"):
-            assert "No custom content found" in seen.provider.plan_v2_check(name).run().text
+            assert "No custom content found" in seen.provider.data.tools.plan_v2_check(name).run().text
         flagged = "/^ExecStart/s/$/ --enable-v2=true/"
         lab["n1"].run("sed", "-i", flagged, "/etc/systemd/system/kvstore.service")
         lab["n1"].run("systemctl", "daemon-reload")
@@ -412,7 +417,7 @@ def test_systemd_does_not_kill_a_started_etcd_that_is_not_ready_yet(hosts: Lab, 
         seen.settled()
         for other in hosts.nodes:
             cluster.stays_dead(other)
-        seen.provider.start_node(machine.name)
+        seen.provider.lifecycle.plan_start(machine.name).run()
     show = ("systemctl", "show", "-p", "ActiveState,MainPID", "etcd")
     before = machine.run(*show)
     # This returns when systemd gives up on a later unit with the same timeout.

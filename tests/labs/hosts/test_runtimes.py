@@ -32,7 +32,7 @@ def test_stop_holds_without_a_sandbox_and_the_log_of_docker_is_read(hosts: Lab, 
     LabCluster(hosts, ("static", "unit", "unit")).up(before=replace_kubelet)
     with opened(hosts, tmp_path) as seen:
         seen.settled()
-        log = seen.provider.log_tail("n1", 5)
+        log = seen.provider.inspector.logs.log_tail("n1", 5)
         assert len(log) == 5 and all(line.startswith('{"level":') for line in log)
         seen.done("stop-node", "n1")
         # Only a kubelet that was restarted has forgotten the pod.

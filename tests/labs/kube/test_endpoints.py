@@ -288,7 +288,7 @@ def test_missing_permissions_are_reported_and_monitoring_continues(three: Place,
         with pytest.raises(EtcdtuiError, match=r"not permitted: .*cannot delete resource"):
             provider = console.session.provider
             assert isinstance(provider, KubeProvider)
-            provider.plan_restart("etcd-1").run()
+            provider.lifecycle.plan_restart("etcd-1").run()
         # A plan that would lack a permission halfway through is refused up front.
         for action, row, lacking in (
             (

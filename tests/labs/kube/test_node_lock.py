@@ -18,26 +18,26 @@ def test_lease_is_exclusive_until_it_is_released_or_expires(
 ) -> None:
     monkeypatch.setattr(node_lock, "LEASE_DURATION", 4.0)
     with provider_on(three) as first, provider_on(three) as second:
-        assert second.nodes_locked() is None
-        lock = first.lock_nodes("the first")
-        taken = second.nodes_locked()
+        assert second.locking.nodes_locked() is None
+        lock = first.locking.lock_nodes("the first")
+        taken = second.locking.nodes_locked()
         assert taken is not None and taken.holder == "the first"
         with pytest.raises(NodesLocked):
-            second.lock_nodes("the second")
+            second.locking.lock_nodes("the second")
         with pytest.raises(NodesLocked):
-            second.lock_nodes("the second", force=True)
+            second.locking.lock_nodes("the second", force=True)
         with monkeypatch.context() as disconnected:
             disconnected.setattr(lock._lease, "write", Mock(side_effect=ProviderError("no connection")))
-            other = second.lock_nodes("the second", force=True)
+            other = second.locking.lock_nodes("the second", force=True)
         wait_until(lock.lost, "the first has lost it", 10, 0.1)
         other.release()
-        assert first.nodes_locked() is None
+        assert first.locking.nodes_locked() is None
         # A console that has crashed stops renewing its Lease.
         monkeypatch.setattr(node_lock.LeaseNodeLock, "_renew", lambda _self: None)
-        first.lock_nodes("a dead one")
+        first.locking.lock_nodes("a dead one")
         monkeypatch.undo()
         monkeypatch.setattr(node_lock, "LEASE_DURATION", 4.0)
-        second.lock_nodes("the second").release()
+        second.locking.lock_nodes("the second").release()
         # A console whose clock is years behind still keeps its lock.
         renewed = node_lock._renewal_spec
 
@@ -46,9 +46,9 @@ def test_lease_is_exclusive_until_it_is_released_or_expires(
             return {**spec, "renewTime": f"2020{spec['renewTime'][4:]}"}
 
         monkeypatch.setattr(node_lock, "_renewal_spec", late)
-        lock = first.lock_nodes("the first")
+        lock = first.locking.lock_nodes("the first")
         with pytest.raises(NodesLocked):
-            second.lock_nodes("the second")
+            second.locking.lock_nodes("the second")
         lock.release()
     owner = three.get("lease", "etcdtui-etcd")["metadata"]["ownerReferences"][0]
     assert owner["uid"] == three.get("statefulset", "etcd")["metadata"]["uid"]
@@ -56,12 +56,12 @@ def test_lease_is_exclusive_until_it_is_released_or_expires(
 
 def test_lease_that_has_changed_since_its_release_is_read_again(three: Place) -> None:
     with provider_on(three) as first, provider_on(three) as second:
-        first.lock_nodes("the first").release()
-        lock = second.lock_nodes("the second")
+        first.locking.lock_nodes("the first").release()
+        lock = second.locking.lock_nodes("the second")
         with pytest.raises(NodesLocked):
-            first.lock_nodes("the first")
+            first.locking.lock_nodes("the first")
         assert not lock.lost()
         lock.release()
 
         three.run("delete", "lease", "etcdtui-etcd")
-        second.lock_nodes("the second").release()
+        second.locking.lock_nodes("the second").release()

@@ -395,7 +395,7 @@ def test_recovery_replays_writes_that_are_only_in_the_wal(place: Place, tmp_path
         pods = provider.own.data_dir._pods
         helper = pods.create("etcd-0")
         pods.script(helper, "cd /var/lib/etcd/data && mv member clean && mv crashed member")
-        held = provider.inspect_data("etcd-0")
+        held = provider.inspector.inspect_data("etcd-0")
         assert held.replayed and held.revision == 1
         options = {"node": "etcd-0", "directory": str(tmp_path / "saved")}
         carried_out(console.session, console.session.prepare("recover-quorum", None, options))

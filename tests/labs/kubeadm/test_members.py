@@ -100,8 +100,10 @@ def test_only_member_cannot_be_replaced(cluster, cli):
 def test_trial_start_of_a_stopped_pod_uses_its_image(cluster, cli, tmp_path):
     cli.done("stop", "n1", *YES)
     with opened(cluster.lab, tmp_path, hosts=("n1",)) as seen:
-        assert seen.provider.try_settings("n1", {"max-wals": "6"}) == ""
-        assert "unexpected TLS cipher" in seen.provider.try_settings("n1", {"cipher-suites": "TLS_NOPE"})
+        assert seen.provider.inspector.try_settings("n1", {"max-wals": "6"}) == ""
+        assert "unexpected TLS cipher" in seen.provider.inspector.try_settings(
+            "n1", {"cipher-suites": "TLS_NOPE"}
+        )
 
 
 @sizes(3)

@@ -15,6 +15,7 @@ from etcdtui.ops.engine.safety.identity import identity_answers
 from etcdtui.ops.engine.safety.transition import is_down, is_in_transition
 from tests.ops.reviews import asked_before, evaluate, facts_of, review
 from tests.ops.worlds import CLUSTER, NOW, answer, member, node, picture, silent, simple, url
+from tests.support.fake import FakeProvider
 
 NOBODY = ClusterState("lab", nodes=(node(1),))
 DENIED = silent(State.NOT_PERMITTED, "permission denied")
@@ -75,7 +76,7 @@ def test_review_lists_refusals_then_warnings_then_passes() -> None:
         "silent": Pass("", check=Check("silent")),
     }
     table = [Precondition("test", (), lambda _: verdicts.values(), is_live=True)]
-    answers = current_answers(table, facts_of(planned(), Request(NOBODY, None)))
+    answers = current_answers(table, facts_of(planned(), Request(NOBODY, FakeProvider())))
     assert [answer.reason for answer in answers] == ["refused", "warned", "fine"]
 
 

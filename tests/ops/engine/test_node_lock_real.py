@@ -71,6 +71,6 @@ def test_stale_lock_key_in_a_stopped_cluster_does_not_abort_start_all(
         session.fresh(5)
         notes: list[str] = []
         with held(ChangeLock(), session.prepare("start-all"), session, notes.append) as lock:
-            LocalProvider(provider.directory).start_node("n1")
+            LocalProvider(provider.directory).lifecycle.plan_start("n1").run()
             assert lock.check(ready(session, 1)) == ""
             assert notes[-1] == f"{ChangeLock().key} is held until the plan ends"

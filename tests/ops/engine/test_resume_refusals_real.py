@@ -69,13 +69,13 @@ def refusals(session, make):
 
 
 def lose_member(session, provider, _monkeypatch):
-    provider.stop_node("n3", 20)
+    provider.lifecycle.plan_stop("n3", 20).run()
     ready(session, answering=2)
 
 
 def lose_quorum(session, provider, _monkeypatch):
-    provider.stop_node("n3", 20)
-    provider.stop_node("n2", 20)
+    provider.lifecycle.plan_stop("n3", 20).run()
+    provider.lifecycle.plan_stop("n2", 20).run()
     wait_until(lambda: session.fresh(5).leader_id is None, "no leader")
 
 

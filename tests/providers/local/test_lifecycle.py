@@ -19,7 +19,7 @@ import pytest
 from etcdtui.errors import NodeError, ProviderError, UsageError
 from etcdtui.model.cluster import RunState
 from etcdtui.model.monitoring.log_line import stamp_of
-from etcdtui.providers.base import HasNodes, Provider, StartStop
+from etcdtui.providers.base import Provider
 from etcdtui.providers.local import node as local_node
 from etcdtui.providers.local.cluster import cluster_version
 from etcdtui.providers.local.demo import attach_demo, open_demo
@@ -43,17 +43,17 @@ def test_data_survives_stop_kill_and_restart(tmp_path: Path, version: str) -> No
         wait_healthy(provider)
         etcdctl(provider, "put", "color", "blue")
 
-        assert provider.stop_node("n1", 10).startswith("n1: stopped")
+        assert provider.lifecycle.plan_stop("n1", 10).run().text.startswith("n1: stopped")
         assert (node(provider, "n1").run_state, node(provider, "n1").detail) == (RunState.STOPPED, "stopped")
-        assert provider.stop_node("n1", 10) == "n1: is not running"
-        assert provider.plan_kill("n2").run().text.startswith("n2: killed")
+        assert provider.lifecycle.plan_stop("n1", 10).run().text == "n1: is not running"
+        assert provider.lifecycle.plan_kill("n2").run().text.startswith("n2: killed")
         assert (node(provider, "n2").run_state, node(provider, "n2").detail) == (
             RunState.STOPPED,
             "killed with SIGKILL",
         )
         for name in ("n1", "n2"):
-            assert provider.start_node(name).startswith(f"{name}: started")
-            assert provider.start_node(name).startswith(f"{name}: already running")
+            assert provider.lifecycle.plan_start(name).run().text.startswith(f"{name}: started")
+            assert provider.lifecycle.plan_start(name).run().text.startswith(f"{name}: already running")
         wait_healthy(provider)
         before = pids(provider)
         assert provider.shutdown() == ("n1", "n2", "n3")
@@ -61,7 +61,7 @@ def test_data_survives_stop_kill_and_restart(tmp_path: Path, version: str) -> No
         assert not any(psutil.pid_exists(pid) for pid in before)
         assert [n.run_state for n in provider.nodes()] == [RunState.STOPPED] * 3
         with pytest.raises(ProviderError, match="being closed"):
-            provider.start_node("n1")
+            provider.lifecycle.plan_start("n1").run()
 
     with demo(tmp_path, nodes=None, version=version) as again:
         wait_healthy(again)
@@ -85,8 +85,7 @@ def test_dial_returns_a_working_client(tmp_path: Path) -> None:
 def test_provider_implements_the_protocols(tmp_path: Path) -> None:
     with demo(tmp_path, 1, launch=False) as provider:
         assert provider.lifecycle.can_kill and provider.inspector.logs
-        for protocol in (Provider, HasNodes, StartStop):
-            assert isinstance(provider, protocol)
+        assert isinstance(provider, Provider) and provider.observer.nodes
         assert provider.kind == "local"
         assert provider.name == "demo"
         assert node(provider, "n1").detail == "never started"
@@ -97,21 +96,21 @@ def test_killed_node_starts_again_at_once(tmp_path: Path) -> None:
     with demo(tmp_path, 3) as provider:
         wait_healthy(provider)
         for _ in range(3):
-            provider.plan_kill("n3").run()
-            assert "started" in provider.start_node("n3")
+            provider.lifecycle.plan_kill("n3").run()
+            assert "started" in provider.lifecycle.plan_start("n3").run().text
 
 
 def test_commands_shown_are_the_commands_used(tmp_path: Path) -> None:
     root = tmp_path / "with a space"
     with demo(root, 1) as provider:
         pid = node(provider, "n1").pid
-        assert shlex.split(provider.describe_start("n1")) == psutil.Process(pid).cmdline()
-        assert provider.describe_stop("n1") == f"send SIGTERM to etcd (pid {pid})"
-        assert provider.plan_kill("n1").summary == f"send SIGKILL to etcd (pid {pid})"
-        provider.plan_kill("n1").run()
-        assert provider.describe_stop("n1") == "nothing: n1 is not running"
+        assert shlex.split(provider.lifecycle.plan_start("n1").summary) == psutil.Process(pid).cmdline()
+        assert provider.lifecycle.plan_stop("n1").summary == f"send SIGTERM to etcd (pid {pid})"
+        assert provider.lifecycle.plan_kill("n1").summary == f"send SIGKILL to etcd (pid {pid})"
+        provider.lifecycle.plan_kill("n1").run()
+        assert provider.lifecycle.plan_stop("n1").summary == "nothing: n1 is not running"
         with pytest.raises(NodeError, match=r"n9: there is no such node \(the nodes are n1\)"):
-            provider.stop_node("n9", 1)
+            provider.lifecycle.plan_stop("n9", 1).run()
 
 
 def test_second_open_adopts_and_leaves_running(tmp_path: Path) -> None:
@@ -120,8 +119,8 @@ def test_second_open_adopts_and_leaves_running(tmp_path: Path) -> None:
         assert pids(second) == pids(provider)
         assert second.started_here == ()
         # A node that was running at open time stays adopted, even after the second provider restarts it.
-        second.plan_kill("n2").run()
-        second.start_node("n2")
+        second.lifecycle.plan_kill("n2").run()
+        second.lifecycle.plan_start("n2").run()
         assert second.started_here == ()
         second.close(stop=True)
         assert len(pids(provider)) == 3
@@ -134,7 +133,7 @@ def test_second_open_adopts_and_leaves_running(tmp_path: Path) -> None:
 def test_second_open_stops_only_the_nodes_it_started(tmp_path: Path) -> None:
     with demo(tmp_path) as provider:
         wait_healthy(provider)  # wait for data, because an empty node is not restarted
-        provider.plan_kill("n2").run()
+        provider.lifecycle.plan_kill("n2").run()
         second = open_demo(tmp_path)
         assert second.started_here == ("n2",)
         assert second.shutdown() == ("n2",)
@@ -178,15 +177,15 @@ def test_attach_starts_nothing(tmp_path: Path) -> None:
 def test_reused_pid_is_not_mistaken_for_the_node(tmp_path: Path) -> None:
     stranger = subprocess.Popen(["sleep", "60"])
     with stranger, demo(tmp_path, 1) as provider:
-        provider.plan_kill("n1").run()
+        provider.lifecycle.plan_kill("n1").run()
         run = json.loads((tmp_path / "n1.run.json").read_text())
         run.update(pid=stranger.pid, ended_by="", exit_code=None)
         (tmp_path / "n1.run.json").write_text(json.dumps(run))
         for looking in (provider, attach_demo(tmp_path)):
             assert node(looking, "n1").pid is None
-            assert looking.plan_kill("n1").run().text == "n1: is not running"
+            assert looking.lifecycle.plan_kill("n1").run().text == "n1: is not running"
         assert stranger.poll() is None
-        assert provider.start_node("n1").startswith("n1: started")
+        assert provider.lifecycle.plan_start("n1").run().text.startswith("n1: started")
         stranger.kill()
 
 
@@ -250,8 +249,8 @@ def test_process_without_a_run_file_is_adopted_before_it_listens(tmp_path: Path)
     with demo(tmp_path, 1) as provider:
         wait_healthy(provider)
         own = node(provider, "n1")
-        argv = shlex.split(provider.describe_start("n1"))
-        provider.stop_node("n1", 10)
+        argv = shlex.split(provider.lifecycle.plan_start("n1").summary)
+        provider.lifecycle.plan_stop("n1", 10).run()
         # etcd reads its configuration first, so a FIFO blocks it until the test writes the file.
         flags = [word for word in argv[1 : -len(QUICK)] if not re.match(r"--[\w-]+=", word)]
         settings = json.dumps({flag[2:]: value for flag, value in zip(flags[::2], flags[1::2], strict=True)})
@@ -259,7 +258,7 @@ def test_process_without_a_run_file_is_adopted_before_it_listens(tmp_path: Path)
         os.mkfifo(pipe)
         child, _ = local_node.spawn([*argv, "--config-file", str(pipe)], tmp_path / "n1.log", tmp_path / "n1")
         assert not any(is_taken(port_of(url)) for url in (*own.client_urls, *own.peer_urls))
-        provider.start_node("n1")
+        provider.lifecycle.plan_start("n1").run()
         assert node(provider, "n1").pid == child.pid
         with pipe.open("w") as stream:
             stream.write(settings)
@@ -277,8 +276,8 @@ def test_frozen_node_is_reported_and_can_be_stopped(tmp_path: Path) -> None:
         os.kill(pid, signal.SIGSTOP)
         wait_until(lambda: node(provider, "n1").run_state is RunState.FROZEN, "frozen")
         assert f"kill -CONT {pid}" in node(provider, "n1").detail
-        assert provider.start_node("n1").startswith("n1: already running")
-        assert provider.stop_node("n1", 10).startswith("n1: stopped")
+        assert provider.lifecycle.plan_start("n1").run().text.startswith("n1: already running")
+        assert provider.lifecycle.plan_stop("n1", 10).run().text.startswith("n1: stopped")
 
 
 def test_crash_is_reported_with_its_reason_in_every_console(tmp_path: Path) -> None:
@@ -313,8 +312,8 @@ def test_port_in_use_error_has_the_port_the_pid_and_a_hint(tmp_path: Path, versi
                 rf"^n1: port {port} of 127.0.0.1 is taken by pid {os.getpid()} \(.*\) \(stop that process"
             )
             with pytest.raises(NodeError, match=wanted):
-                provider.start_node("n1")
-        assert provider.start_node("n1").startswith("n1: started")
+                provider.lifecycle.plan_start("n1").run()
+        assert provider.lifecycle.plan_start("n1").run().text.startswith("n1: started")
 
 
 def test_launch_is_undone_when_a_node_cannot_start(tmp_path: Path) -> None:
@@ -327,7 +326,7 @@ def test_launch_is_undone_when_a_node_cannot_start(tmp_path: Path) -> None:
         (tmp_path / "n2").unlink()
         provider.launch()
         assert len(pids(provider)) == 3
-        provider.plan_kill("n3").run()
+        provider.lifecycle.plan_kill("n3").run()
         (tmp_path / "n3").rename(tmp_path / "aside")
         (tmp_path / "n3").write_text("in the way")
         adopting = open_demo(tmp_path)
@@ -377,7 +376,7 @@ def test_watch_for_an_early_exit_ends_when_the_nodes_serve(tmp_path: Path, versi
 def test_node_that_listens_and_then_learns_of_its_removal_is_reported(tmp_path: Path, version: str) -> None:
     with demo(tmp_path, version=version) as provider:
         wait_healthy(provider)
-        provider.stop_node("n3", 10)
+        provider.lifecycle.plan_stop("n3", 10).run()
         members = json.loads(etcdctl(provider, "member", "list", "-w=json"))["members"]
         etcdctl(provider, "member", "remove", *(f"{m['ID']:x}" for m in members if m["name"] == "n3"))
 
@@ -392,7 +391,7 @@ def test_missing_binary_is_reported(tmp_path: Path) -> None:
     provider = open_demo(tmp_path / "demo", nodes=1, binary=binary, launch=False)
     binary.unlink()
     with pytest.raises(NodeError, match=f"n1: {binary} is missing"):
-        provider.start_node("n1")
+        provider.lifecycle.plan_start("n1").run()
 
 
 def test_invalid_node_counts_are_rejected(tmp_path: Path) -> None:
@@ -488,6 +487,6 @@ def test_log_is_read_and_followed(tmp_path: Path) -> None:
             return bool(lines)
 
         wait_until(wrote_and_seen, "following")
-        provider.stop_node("n1", 10)
+        provider.lifecycle.plan_stop("n1", 10).run()
         reader.join(scaled_timeout(20))
         assert enough.is_set()

@@ -33,8 +33,8 @@ def test_restart_and_restore_keep_the_etcd_version(tmp_path: Path) -> None:
         assert api.get(b"color", 10)
         (tmp_path / "saved.db").write_bytes(b"".join(api.snapshot(10)))
         api.close()
-        provider.stop_node("n1", 10)
-        LocalProvider(tmp_path / "c").start_node("n1")
+        provider.lifecycle.plan_stop("n1", 10).run()
+        LocalProvider(tmp_path / "c").lifecycle.plan_start("n1").run()
         wait_healthy(provider)
         provider.shutdown(everything=True)
         again = open_demo(tmp_path / "c")
@@ -42,17 +42,17 @@ def test_restart_and_restore_keep_the_etcd_version(tmp_path: Path) -> None:
         assert {n.etcd_version for n in again.nodes()} == {old}
         again.shutdown(everything=True)
         for name in members:
-            LocalProvider(tmp_path / "c").plan_archive(name, "before").run()
+            LocalProvider(tmp_path / "c").data.plan_archive(name, "before").run()
         for name in members:
             message = (
                 LocalProvider(tmp_path / "c")
-                .plan_restore(name, str(tmp_path / "saved.db"), members, "anew")
+                .data.plan_restore(name, str(tmp_path / "saved.db"), members, "anew")
                 .run()
                 .text
             )
             assert message.endswith(f"with etcdutl {old}")
         for name in members:
-            LocalProvider(tmp_path / "c").start_node(name)
+            LocalProvider(tmp_path / "c").lifecycle.plan_start(name).run()
         wait_healthy(provider)
         assert {n.etcd_version for n in provider.nodes()} == {old}
         assert etcdctl(provider, "get", "color", "--print-value-only").strip() == "blue"
@@ -85,10 +85,10 @@ def test_uninstalled_version_is_reported_and_upgrade_replaces_it(tmp_path: Path)
     provider = open_demo(tmp_path / "c", nodes=1, options=QUICK, binary=mine)
     try:
         wait_healthy(provider)
-        provider.stop_node("n1", 10)
+        provider.lifecycle.plan_stop("n1", 10).run()
         shutil.rmtree(mine.parent)
         with pytest.raises(NodeError, match=r"^n1: etcd 3\.5\.99, which ran last, is no longer installed"):
-            provider.start_node("n1")
+            provider.lifecycle.plan_start("n1").run()
         with pytest.raises(NodeError, match="etcdtui upgrade VERSION"):
             open_demo(tmp_path / "c")
         with console(provider, tmp_path) as session:
@@ -114,10 +114,10 @@ def test_node_starts_after_an_in_place_patch_update(tmp_path: Path) -> None:
     provider = open_demo(tmp_path / "c", nodes=1, options=QUICK, binary=mine)
     try:
         wait_healthy(provider)
-        provider.stop_node("n1", 10)
+        provider.lifecycle.plan_stop("n1", 10).run()
         mine.unlink()
         mine.symlink_to(etcd("3.6"))
-        provider.start_node("n1")
+        provider.lifecycle.plan_start("n1").run()
         wait_healthy(provider)
         assert node(provider, "n1").etcd_version == release("3.6")
     finally:
@@ -134,12 +134,12 @@ def test_switch_to_a_version_that_cannot_read_the_data_is_refused(
 ) -> None:
     with demo(tmp_path, 1, version=data) as provider:
         wait_healthy(provider)
-        provider.stop_node("n1", 10)
+        provider.lifecycle.plan_stop("n1", 10).run()
         with pytest.raises(NodeError, match=words):
-            provider.plan_switch("n1", release(other)).run()
+            provider.lifecycle.plan_switch("n1", release(other)).run()
         # An explicit binary is only an upgrade candidate. The existing node keeps its version.
         given = LocalProvider(tmp_path, binary=etcd(other))
-        given.start_node("n1")
+        given.lifecycle.plan_start("n1").run()
         assert node(given, "n1").etcd_version == release(data)
 
 

@@ -11,7 +11,7 @@ import pytest
 from etcdtui.errors import EtcdError, NodeError, ProviderError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.storage.database import read_file
-from etcdtui.providers.capabilities import ManagesNodes
+from etcdtui.providers.base import is_managed
 from etcdtui.providers.local.binaries import version_of
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.providers.local.provider import LocalProvider
@@ -35,37 +35,37 @@ def snapshot_of(provider: LocalProvider, path: Path) -> str:
 @pytest.mark.parametrize("version", OLD_TOO)
 def test_three_nodes_are_restored_into_a_new_cluster(tmp_path: Path, version: str) -> None:
     with demo(tmp_path / "c", 3, version=version) as provider:
-        assert isinstance(provider, ManagesNodes)
+        assert is_managed(provider)
         wait_healthy(provider)
         etcdctl(provider, "put", "color", "blue")
         file = snapshot_of(provider, tmp_path / "saved.db")
         etcdctl(provider, "put", "color", "red")
         members = {n.name: n.peer_urls[0] for n in provider.nodes()}
         with pytest.raises(NodeError, match=r"n1: etcd is running \(pid \d+\)"):
-            provider.plan_restore("n1", file, members, "anew-1").run()
+            provider.data.plan_restore("n1", file, members, "anew-1").run()
         for name in members:
-            provider.stop_node(name, 10)
+            provider.lifecycle.plan_stop(name, 10).run()
         with pytest.raises(NodeError, match=r"n1: .* holds the data of a member \(move it elsewhere first"):
-            provider.plan_restore("n1", file, members, "anew-1").run()
+            provider.data.plan_restore("n1", file, members, "anew-1").run()
         for name in members:
-            provider.plan_archive_old_data(name).run()
+            provider.provisioning.plan_archive_old_data(name).run()
             tool = "etcdctl" if version == "3.4" else "etcdutl"
-            reviewed = provider.plan_restore(name, file, members, "anew-1", bump=1000)
+            reviewed = provider.data.plan_restore(name, file, members, "anew-1", bump=1000)
             assert shlex.split(reviewed.commands[1])[0].endswith(f"/{tool}")
             for command in reviewed.commands:
                 subprocess.run(["sh", "-c", command], check=True, capture_output=True)
             shutil.rmtree(tmp_path / "c" / name / "member")
             assert (
                 f"with {tool} {version}"
-                in provider.plan_restore(name, file, members, "anew-1", bump=1000).run().text
+                in provider.data.plan_restore(name, file, members, "anew-1", bump=1000).run().text
             )
             assert (
-                provider.plan_restore(name, file, members, "anew-1").run().text
+                provider.data.plan_restore(name, file, members, "anew-1").run().text
                 == f"{name}: was already restored"
             )
-        assert "--initial-cluster-token anew-1" in provider.describe_start("n1")
+        assert "--initial-cluster-token anew-1" in provider.lifecycle.plan_start("n1").summary
         for name in members:
-            provider.start_node(name)
+            provider.lifecycle.plan_start(name).run()
         wait_healthy(provider)
         assert etcdctl(provider, "get", "color", "--print-value-only").strip() == "blue"
         assert len(list((tmp_path / "c" / "aside").iterdir())) == 3
@@ -79,17 +79,21 @@ def test_one_node_becomes_a_new_cluster_with_the_old_data(tmp_path: Path, versio
         etcdctl(provider, "put", "color", "blue")
         _read_from(provider, "n1")
         for name in ("n3", "n2", "n1"):
-            provider.plan_kill(name).run()
-        result = provider.check_force_new("n1", "a")
+            provider.lifecycle.plan_kill(name).run()
+        result = provider.data.tools.check_force_new("n1", "a")
         assert result.undoable and result.new_cluster_id is None
-        provider.plan_archive("n1", "a").run()
+        provider.data.plan_archive("n1", "a").run()
         archived = tmp_path / "aside/n1-a/n1"
         before = _content(archived)
-        assert provider.plan_copy("n1", "a").run().text.endswith("holds its data as the only member")
+        assert (
+            provider.data.tools.plan_copy("n1", "a").run().text.endswith("holds its data as the only member")
+        )
         assert _content(archived) == before
-        assert provider.plan_copy("n1", "a").run().text.endswith("holds its data as the only member")
+        assert (
+            provider.data.tools.plan_copy("n1", "a").run().text.endswith("holds its data as the only member")
+        )
         assert not list((tmp_path / "n1").glob("etcdtui-*"))
-        provider.start_node("n1")
+        provider.lifecycle.plan_start("n1").run()
         url = node(provider, "n1").client_urls[0]
         api = provider.dial(url)
         try:
@@ -99,9 +103,9 @@ def test_one_node_becomes_a_new_cluster_with_the_old_data(tmp_path: Path, versio
             assert found_key.value == b"blue"
         finally:
             api.close()
-        provider.plan_archive_old_data("n2").run()
+        provider.provisioning.plan_archive_old_data("n2").run()
         with pytest.raises(NodeError, match=r"n2: .*/n2 holds no data"):
-            provider.check_force_new("n2", "a")
+            provider.data.tools.check_force_new("n2", "a")
 
 
 @pytest.mark.parametrize("version", OLD_TOO)
@@ -112,28 +116,28 @@ def test_recovery_knows_members_that_are_only_in_the_wal(tmp_path: Path, version
         wait_healthy(provider)
         if added:
             # Flush the first member to the database, but not the second.
-            provider.stop_node("n1", 10)
-            provider.start_node("n1")
+            provider.lifecycle.plan_stop("n1", 10).run()
+            provider.lifecycle.plan_start("n1").run()
             wait_healthy(provider)
         etcdctl(provider, "put", "color", "blue")
         if added:
             command = ("member", "add", "late", "--learner", "--peer-urls=http://127.0.0.1:1", "-w", "json")
             late = json.loads(etcdctl(provider, *command))["member"]["ID"]
-        provider.plan_kill("n1").run()
+        provider.lifecycle.plan_kill("n1").run()
         assert read_file(tmp_path / "n1/member/snap/db").members == int(added)
-        result = provider.check_force_new("n1", "a")
+        result = provider.data.tools.check_force_new("n1", "a")
         assert result.tool and (added or result.new_cluster_id is None)
-        provider.plan_archive("n1", "a").run()
-        provider.plan_copy("n1", "a").run()
-        provider.start_node("n1")
+        provider.data.plan_archive("n1", "a").run()
+        provider.data.tools.plan_copy("n1", "a").run()
+        provider.lifecycle.plan_start("n1").run()
         wait_healthy(provider)
         assert etcdctl(provider, "get", "color", "--print-value-only").strip() == "blue"
         assert len(etcdctl(provider, "member", "list").splitlines()) == 1
 
         # With the old cluster ID, the added member could overwrite the data unless it is rejected.
         if added and result.new_cluster_id is None:
-            provider.stop_node("n1", 10)
-            assert late in provider.inspect_data("n1").removed
+            provider.lifecycle.plan_stop("n1", 10).run()
+            assert late in provider.inspector.inspect_data("n1").removed
 
 
 def _content(directory: Path) -> dict[str, bytes]:
@@ -164,10 +168,12 @@ def test_damaged_snapshot_is_reported_and_leaves_no_data(tmp_path: Path) -> None
     file.write_bytes(b"no snapshot at all" * 100)
     with demo(tmp_path / "c", 1, launch=False) as provider:
         with pytest.raises(NodeError, match=r"n1: etcd(ut|ct)l: .*"):
-            provider.plan_restore("n1", str(file), {"n1": node(provider, "n1").peer_urls[0]}, "anew-1").run()
+            provider.data.plan_restore(
+                "n1", str(file), {"n1": node(provider, "n1").peer_urls[0]}, "anew-1"
+            ).run()
         assert not (tmp_path / "c" / "n1").exists()
         with pytest.raises(NodeError, match=r"n1: etcd(ut|ct)l: .*no such file"):
-            provider.plan_restore(
+            provider.data.plan_restore(
                 "n1", str(tmp_path / "none.db"), {"n1": node(provider, "n1").peer_urls[0]}, "anew-1"
             ).run()
         assert not list((tmp_path / "c").glob("*etcdtui-part"))
@@ -179,22 +185,26 @@ def test_missing_restore_tool_is_reported(tmp_path: Path) -> None:
     open_demo(tmp_path / "c", nodes=1, launch=False)
     provider = LocalProvider(tmp_path / "c", binary=alone)
     with pytest.raises(ProviderError, match=rf"there is no etcd\w+ beside etcd {release()}"):
-        provider.plan_restore("n1", "x.db", {"n1": "http://127.0.0.1:1"}, "t").run()
+        provider.data.plan_restore("n1", "x.db", {"n1": "http://127.0.0.1:1"}, "t").run()
 
 
 def test_installed_versions_are_listed_oldest_first(tmp_path: Path) -> None:
     old, new = etcd("3.4"), etcd("3.6")
     open_demo(tmp_path, nodes=1, launch=False)
     provider = LocalProvider(tmp_path, binary=old, offered=(str(tmp_path / "gone"),))
-    versions = [release.version for release in provider.releases()]
+    versions = [release.version for release in provider.lifecycle.releases()]
     assert versions.index(version_of(old)) < versions.index(version_of(new))
-    assert provider.node_release("n1") == version_of(old)
+    assert provider.lifecycle.node_release("n1") == version_of(old)
     with pytest.raises(ProviderError, match=r"no etcd 9\.9\.9 on this machine \(put it on PATH; found: "):
-        provider.plan_switch("n1", "9.9.9").run()
-    provider.plan_switch("n1", version_of(new)).run()
+        provider.lifecycle.plan_switch("n1", "9.9.9").run()
+    provider.lifecycle.plan_switch("n1", version_of(new)).run()
     assert json.loads((tmp_path / "cluster.json").read_text())["nodes"][0]["etcd_path"]
     assert provider.nodes()[0].etcd_version == version_of(new)
-    assert provider.plan_switch("n1", version_of(old)).run().text.startswith("n1: starts with etcd 3.4")
+    assert (
+        provider.lifecycle.plan_switch("n1", version_of(old))
+        .run()
+        .text.startswith("n1: starts with etcd 3.4")
+    )
 
 
 def test_restart_from_another_console_keeps_the_version(tmp_path: Path) -> None:
@@ -203,7 +213,7 @@ def test_restart_from_another_console_keeps_the_version(tmp_path: Path) -> None:
     with demo(tmp_path, 3, version="3.4") as provider:
         wait_healthy(provider)
         other = LocalProvider(tmp_path)
-        assert other.node_release("n3").startswith("3.4")
-        other.stop_node("n3", 10)
-        other.start_node("n3")
+        assert other.lifecycle.node_release("n3").startswith("3.4")
+        other.lifecycle.plan_stop("n3", 10).run()
+        other.lifecycle.plan_start("n3").run()
         assert node(other, "n3").etcd_version.startswith("3.4")

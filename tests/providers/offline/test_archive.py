@@ -300,24 +300,27 @@ def test_local_archives_keep_their_layout(
     data, archive = tmp_path / "c/n1", tmp_path / "c/aside/n1-x"
     if is_linked:
         data.symlink_to(tmp_path / "disk")
-    before, reviewed = provider.describe_start("n1"), provider.plan_unarchive("n1", "x").commands
+    before, reviewed = (
+        provider.lifecycle.plan_start("n1").summary,
+        provider.data.plan_unarchive("n1", "x").commands,
+    )
     if older:
-        provider.plan_archive("n1", "x").run()
+        provider.data.plan_archive("n1", "x").run()
     a_member(data.resolve(), "old")
     if older:
         older(data, archive / "n1")
     for _ in range(2):
-        assert provider.plan_archive("n1", "x").run().archive == str(archive)
+        assert provider.data.plan_archive("n1", "x").run().archive == str(archive)
         assert held(archive / "n1") == "old" and not (data / "member").exists()
         assert (tmp_path / "disk.n1-x").exists() == is_linked
-    assert provider.plan_unarchive("n1", "x").commands == reviewed
+    assert provider.data.plan_unarchive("n1", "x").commands == reviewed
     for _ in range(2):
-        provider.plan_unarchive("n1", "x").run()
+        provider.data.plan_unarchive("n1", "x").run()
         assert held(data) == "old" and not archive.exists()
-    assert (data.is_symlink(), provider.describe_start("n1")) == (is_linked, before)
+    assert (data.is_symlink(), provider.lifecycle.plan_start("n1").summary) == (is_linked, before)
 
 
 def test_local_cluster_with_a_wal_directory_is_not_archived(tmp_path: Path) -> None:
     provider = open_demo(tmp_path / "c", nodes=1, launch=False, options=[f"--wal-dir={tmp_path}/wal"])
     with pytest.raises(NodeError, match="share their flags"):
-        provider.plan_archive("n1", "x").check()
+        provider.data.plan_archive("n1", "x").check()

@@ -19,10 +19,10 @@ def test_only_client_writes_are_counted_and_damage_gives_a_message(tmp_path, ver
     with cluster(tmp_path / "c", 1, version, ("--backend-batch-interval=1h",)) as provider:
         (node,) = provider.nodes()
         etcdctl(node.client_urls, "--dial-timeout=30s", "--command-timeout=30s", "alarm", "list")
-        assert not provider.inspect_data("n1").has_writes
+        assert not provider.inspector.inspect_data("n1").has_writes
         for words in (("put", "a", "1"), ("lease", "grant", "900"), ("put", "b", "x" * 300)):
             etcdctl(node.client_urls, *words)
-        provider.plan_kill("n1").run()
+        provider.lifecycle.plan_kill("n1").run()
     files = LocalFiles(directory := tmp_path / node.data_dir)
     data = inspect("n1", files)
     assert (data.revision, data.unapplied_writes, data.start.is_restored) == (1, 2, False)

@@ -482,7 +482,7 @@ def test_writable_configuration_key_and_directory_are_reported(server, tmp_path)
         (node,) = ssh.hosts()
 
         def messages():
-            facts = ClusterFacts(settings={"a": ssh.node_config(node).settings}).condensed(0)
+            facts = ClusterFacts(settings={"a": ssh.inspector.node_config(node).settings}).condensed(0)
             return {f.message for f in findings(ClusterState("lab", facts=facts)) if "permissions" in f.check}
 
         assert not messages()

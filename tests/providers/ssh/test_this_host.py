@@ -147,13 +147,13 @@ def test_same_host_over_ssh_shares_the_lock_and_is_listed_once(tmp_path, monkeyp
             for host in (*remote.hosts().values(), *local.hosts().values()):
                 assert host.wait(30, time.monotonic())
             assert [node.name for node in local.nodes()] == [this_host_name()]
-            local.lock_nodes("on the node")
+            local.locking.lock_nodes("on the node")
             with pytest.raises(NodesLocked):
-                remote.lock_nodes("over SSH")
+                remote.locking.lock_nodes("over SSH")
             with mock.patch("etcdtui.providers.ssh.host.node_lock.SILENCE_LIMIT", 0):
-                remote.lock_nodes("over SSH", force=True)
+                remote.locking.lock_nodes("over SSH", force=True)
             with pytest.raises(NodesLocked):
-                local.lock_nodes("on the node")
+                local.locking.lock_nodes("on the node")
 
 
 @pytest.mark.slow

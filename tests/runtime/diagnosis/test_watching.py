@@ -27,7 +27,7 @@ def test_early_results_are_used_only_for_an_unchanged_cluster(tmp_path, monkeypa
 
         def stop_after_reading(*_):
             if reads == ["early"]:
-                provider.plan_stop("n3").perform()
+                provider.lifecycle.plan_stop("n3").perform()
 
         reads.clear()
         monkeypatch.setattr(watching, "_sleep_until", stop_after_reading)

@@ -142,7 +142,7 @@ def test_staged_restore_is_named_by_forget_and_removed_by_default(session, tmp_p
 @pytest.mark.slow
 def test_take_over_removes_the_staged_restore(session, tmp_path):
     interrupt_restore(session, saved(session, tmp_path / "saved"), "data.shelve")
-    session.provider.start_node("n1")
+    session.provider.lifecycle.plan_start("n1").run()
     with console(session.provider, tmp_path / "colleague") as colleague:
         ready(colleague, 1)
         assert listed(colleague, "staged") and listed(colleague, "record")

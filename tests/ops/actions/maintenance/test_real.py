@@ -314,7 +314,7 @@ def test_free_space_with_a_member_down_is_refused_before_it_compacts(tmp_path: P
         ready(session)
         for value in ("old", "new"):
             etcdctl(provider, "put", "color", value)
-        provider.stop_node("n3", 30)
+        provider.lifecycle.plan_stop("n3", 30).run()
         wait_until(lambda: (state := session.fresh(3)).leader_row and len(state.answers) == 2, "a leader")
         result = session.execute(prepare(session, "free-space", options={"before_alarm": True}))
         assert result.outcome is Outcome.REFUSED and "n3" in result.message
@@ -347,8 +347,8 @@ def test_corrupt_alarm_is_disarmed_after_comparing_the_data(tmp_path: Path, vers
         etcdctl(provider, "put", "color", "blue")
         # After its restart, n3 has forgotten the hash that the others keep from the compaction.
         etcdctl(provider, "compaction", "--physical", str(max(s.revision for s in session.fresh(3).answers)))
-        provider.stop_node("n3", 30)
-        provider.start_node("n3")
+        provider.lifecycle.plan_stop("n3", 30).run()
+        provider.lifecycle.plan_start("n3").run()
         ready(session)
         raise_alarm(provider.seeds()[0], shot.members[0].id, "CORRUPT")
         wait_until(lambda: bool(session.fresh(3).alarms), "the alarm")

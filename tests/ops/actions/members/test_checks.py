@@ -13,8 +13,6 @@ from etcdtui.ops.arguments.members import OfMember
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.providers.capabilities import is_managed, lifecycle_of
-from etcdtui.providers.parts.nodes import Data, Provisioning, Settings
-from etcdtui.providers.released.shapes import adapt
 from tests.model.state.states import at, seen, since
 from tests.ops.actions.members.planning import follows, with_node
 from tests.ops.random_worlds import peer
@@ -203,17 +201,10 @@ def test_member_label_falls_back_from_name_to_node_id_and_urls() -> None:
 
 
 def test_growing_requires_a_provider_that_can_stop_nodes() -> None:
-    class Prepares:
-        name, kind = "lab", "paper"
+    class Grows(ManagingProvider):
+        lifecycle = None
 
-    calls = {
-        call: lambda *_: ""
-        for call in (*dir(Provisioning), *dir(Data), *dir(Settings))
-        if not call.startswith("_")
-    }
-    grows: Any = type("Grows", (Prepares,), calls)()
-    assert not is_managed(adapt(grows))
+    assert not is_managed(Grows())
     with pytest.raises(NotOffered, match="lab: paper providers cannot start or stop nodes"):
-        lifecycle_of(adapt(grows))
-    stops = type("Stops", (ManagingProvider,), calls)()
-    assert is_managed(stops)
+        lifecycle_of(Grows())
+    assert is_managed(ManagingProvider())

@@ -88,7 +88,7 @@ def test_killed_member_with_lost_disk_is_replaced(tmp_path: Path, version: str) 
     with lab(tmp_path, 3, version) as (provider, session, writer):
         victim = next(r for r in session.fresh(5).rows if r.state is State.FOLLOWER)
         name, old = victim.name, victim.member_id
-        provider.plan_kill(name).run()
+        provider.lifecycle.plan_kill(name).run()
         shutil.rmtree(tmp_path / "c" / name)
 
         def missed() -> bool:
@@ -113,13 +113,13 @@ def test_data_created_during_an_interrupted_replacement_is_archived_too(tmp_path
     with lab(tmp_path, 3, "3.5") as (provider, session, writer):
         victim = next(r for r in session.fresh(5).rows if r.state is State.FOLLOWER)
         name = victim.name
-        provider.plan_kill(name).run()
+        provider.lifecycle.plan_kill(name).run()
         wait_until(lambda: quorum_status(session.fresh(5)).healthy == 2, "it is missed")
         plan = prepare(session, "replace-member", name)
         cut_off(session, plan, [s.verb for s in plan.steps].index("node.set-aside") + 1)
         # etcd creates a data directory and may exit soon, because its peers do not know this member.
         with suppress(NodeError):
-            provider.start_node(name)
+            provider.lifecycle.plan_start(name).run()
         wait_until((tmp_path / "c" / name / "member").exists, "data of its own")
         with console(provider, tmp_path) as second:
             leads(second)
@@ -165,7 +165,7 @@ def test_killed_leader_is_removed_after_the_election(tmp_path: Path) -> None:
             leader = ready(session, 3).leader_row
             assert leader is not None
             first = leader.name
-            provider.plan_kill(first).run()
+            provider.lifecycle.plan_kill(first).run()
             # No election has happened yet, so the plan is created with the dead leader still in place.
             row = session.fresh(5).leader_row
             assert row is not None and (row.name, row.state) == (first, State.DOWN)
@@ -216,7 +216,7 @@ def test_interrupted_join_can_be_undone_or_resumed(
                 # because before that any signal kills it.
                 started = next(n for n in provider.nodes() if n.name == plan.steps[3].args["node"])
                 wait_until(partial(healthy, started.client_urls[0]), "it serves")
-                provider.stop_node(started.name, 10)
+                provider.lifecycle.plan_stop(started.name, 10).run()
             with console(provider, tmp_path) as second:
                 leads(second)
                 (left,) = second.changes.interrupted()
@@ -318,8 +318,8 @@ def test_peer_url_can_be_changed_and_reverted(tmp_path: Path) -> None:
         assert [m.peer_urls for m in session.fresh(5).members if m.name == "n2"] == [(old,)]
         done(do(session, "update-peer-urls", "n2", peer_urls=new))
         assert [m.peer_urls for m in session.fresh(5).members if m.name == "n2"] == [(new,)]
-        provider.stop_node("n2", 10)
-        provider.start_node("n2")
+        provider.lifecycle.plan_stop("n2", 10).run()
+        provider.lifecycle.plan_start("n2").run()
         shot = ready(session, 3)
         assert [n.run_state for n in shot.nodes] == [RunState.RUNNING] * 3
         nothing_lost(writer.verify())

@@ -84,7 +84,7 @@ def test_recovered_survivor_does_not_keep_the_alarm_of_a_lost_member(tmp_path):
         state = ready(session)
         raise_alarm(state.find("n1").endpoint, state.find("n3").member_id, "NOSPACE")
         for name in ("n2", "n3"):
-            provider.plan_kill(name).run()
+            provider.lifecycle.plan_kill(name).run()
         wait_until(lambda: session.fresh(5).leader_id is None, "no leader")
         done(do(session, "recover-quorum", override=provider.name))
         assert session.writer(ready(session, 1).leader_id).put(b"again", b"1", 20)
@@ -100,11 +100,11 @@ def test_recovery_from_the_member_that_a_corrupt_alarm_names_is_refused(tmp_path
         state = ready(session)
         raise_alarm(state.find("n1").endpoint, state.find("n1").member_id, "CORRUPT")
         for name in ("n2", "n3"):
-            provider.plan_stop(name).run()
+            provider.lifecycle.plan_stop(name).run()
         wait_until(lambda: session.fresh(5).leader_id is None, "no leader")
         assert Risk.CORRUPT_SOURCE in risks("n1")
 
-        provider.plan_stop("n1").run()
+        provider.lifecycle.plan_stop("n1").run()
         wait_until(lambda: not session.fresh(5).answers, "no answer")
         assert Risk.CORRUPT_SOURCE in risks("n1")
         assert Risk.CORRUPT_SOURCE not in risks("n2")

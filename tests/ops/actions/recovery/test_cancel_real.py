@@ -53,11 +53,11 @@ def test_cancelled_recovery_keeps_all_members(tmp_path, verb):
     with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
         old = ready(session).cluster_id
         for name in ("n2", "n3"):
-            provider.stop_node(name, 20)
+            provider.lifecycle.plan_stop(name, 20).run()
 
         result = cancel_in(session, prepare(session, "recover-quorum", options={"node": "n1"}), verb)
         assert (result.outcome, result.rollback) == (Outcome.CANCELLED, Rollback.UNDONE), result.message
 
         for name in ("n2", "n3"):
-            provider.start_node(name)
+            provider.lifecycle.plan_start(name).run()
         assert ready(session).cluster_id == old

@@ -35,20 +35,20 @@ def test_replay_raises_no_alarm_below_the_quota_of_the_node(tmp_path, monkeypatc
     monkeypatch.setattr(data_dir, "restore_tool", no_tool)
     with cluster(tmp_path, 1, options=(f"--quota-backend-bytes={8 << 30}",)) as provider:
         database = tmp_path / "n1/member/snap/db"
-        provider.stop_node("n1", 30)
+        provider.lifecycle.plan_stop("n1", 30).run()
         before = database.read_bytes()
-        provider.start_node("n1")
+        provider.lifecycle.plan_start("n1").run()
         wait_healthy(provider)
         assert value(provider, "n1") == ""
         etcdctl(provider, "put", "color", "blue")
-        provider.stop_node("n1", 30)
+        provider.lifecycle.plan_stop("n1", 30).run()
         # Now only the WAL has the write.
         database.write_bytes(before)
         add_free_pages(database, (2 << 30) + (8 << 20))
 
-        provider.plan_archive("n1", "a").run()
-        provider.plan_copy("n1", "a").run()
-        provider.start_node("n1")
+        provider.data.plan_archive("n1", "a").run()
+        provider.data.tools.plan_copy("n1", "a").run()
+        provider.lifecycle.plan_start("n1").run()
         # etcd maps the whole file into memory before it serves. Until then, a request can fail at once.
         wait_healthy(provider, timeout=120)
         assert value(provider, "n1") == "blue"

@@ -124,7 +124,7 @@ def test_node_that_restarted_during_an_interrupted_restore_is_stopped_again(tmp_
             cut_off(session, plan, 6, NAME)
         assert plan.steps[5].verb == "data.shelve"
         late = plan.steps[6].args["node"]
-        provider.start_node(late)
+        provider.lifecycle.plan_start(late).run()
         with console(provider, tmp_path) as later:
             wait_until(lambda: bool(later.changes.interrupted()), "it is recognized")
             rest = later.changes.resume(later.changes.interrupted()[0])
@@ -142,7 +142,7 @@ def test_cluster_with_no_responding_member_is_restored(tmp_path: Path) -> None:
             ready(session)
             file = saved(session, tmp_path / "saved")
         for name in provider.node_names():
-            provider.plan_kill(name).run()
+            provider.lifecycle.plan_kill(name).run()
         shutil.rmtree(tmp_path / "c" / "n2")
         with console(provider, tmp_path) as session:
             plan = prepare(session, "restore", options={"snapshot": file, "revision_bump": 0})
@@ -198,7 +198,7 @@ def test_computed_ids_match_those_of_etcd(tmp_path: Path, version: str) -> None:
 
 def lose_two(provider: LocalProvider, root: Path, *, data: bool) -> None:
     for name in ("n2", "n3"):
-        provider.plan_kill(name).run()
+        provider.lifecycle.plan_kill(name).run()
         if data:
             shutil.rmtree(root / name)
 
@@ -234,10 +234,10 @@ def test_cluster_is_recovered_from_its_survivor(tmp_path: Path, version: str) ->
         assert value(provider, "n1") == "blue"
         # An emptied node has no cluster to join, and must not bootstrap its own.
         with pytest.raises(NodeError):
-            provider.start_node("n2")
+            provider.lifecycle.plan_start("n2").run()
             wait_until(lambda: node(provider, "n2").run_state is not RunState.RUNNING, "it ends")
             raise NodeError(node(provider, "n2").detail)
-        provider.plan_archive_old_data("n2").run()
+        provider.provisioning.plan_archive_old_data("n2").run()
         grow(provider, "n2")
         assert value(provider, "n2") == "blue"
 
@@ -245,7 +245,7 @@ def test_cluster_is_recovered_from_its_survivor(tmp_path: Path, version: str) ->
 def written(provider: LocalProvider, name: str) -> int:
     """Return the revision on a running member's disk; 0 if a concurrent write makes it look damaged."""
     with contextlib.suppress(NodeError):
-        return provider.inspect_data(name).revision
+        return provider.inspector.inspect_data(name).revision
     return 0
 
 
@@ -262,10 +262,10 @@ def test_members_that_join_after_a_recovery_have_every_key(tmp_path: Path, versi
         # The database has all writes on disk, but the log does not yet mark the last one as committed.
         wait_until(lambda: written(provider, "n3") == 4, "n3 has written them")
         for name in provider.node_names():
-            provider.plan_kill(name).run()
+            provider.lifecycle.plan_kill(name).run()
         for name in ("n1", "n2"):
             shutil.rmtree(tmp_path / "c" / name)
-        old = provider.inspect_data("n3").cluster_id
+        old = provider.inspector.inspect_data("n3").cluster_id
         done(do(session, "recover-quorum", "n3", override=NAME))
         assert ready(session, 1).cluster_id == old
         # The revision is bumped, so watchers that saw a later revision still receive new events.
@@ -284,7 +284,7 @@ def test_recovery_from_an_older_node_needs_consent_to_the_loss(tmp_path: Path) -
         etcdctl(provider, "put", "color", "blue")
         assert value(provider, "n1") == "blue"
         for name in ("n1", "n2"):
-            provider.plan_kill(name).run()
+            provider.lifecycle.plan_kill(name).run()
         shutil.rmtree(tmp_path / "c/n2")
 
         def losses(name: str) -> list[str]:
@@ -322,10 +322,10 @@ def test_recovery_keeps_entries_that_the_survivor_has_not_committed(tmp_path, ve
             os.kill(pid, signal.SIGKILL)
         with contextlib.closing(api), pytest.raises(EtcdError):
             api.put(b"color", b"green", 1)
-        provider.plan_kill(leader).run()
+        provider.lifecycle.plan_kill(leader).run()
         for name in others:
             shutil.rmtree(tmp_path / "c" / name)
-        data = provider.inspect_data(leader)
+        data = provider.inspector.inspect_data(leader)
         if data.raft_index == data.committed:
             pytest.skip("the leader stepped down before the write reached it")
         if torn:
@@ -346,11 +346,11 @@ def test_survivor_with_a_truncated_wal_is_recovered(tmp_path: Path, version: str
             etcdctl(provider, "put", f"key{number}", "x")
         wait_until(lambda: written(provider, "n3") == 10, "n3 has written them")
         for name in provider.node_names():
-            provider.plan_kill(name).run()
+            provider.lifecycle.plan_kill(name).run()
         for path in (log, tmp_path / "c/n1", tmp_path / "c/n2"):
             shutil.rmtree(path)
         shutil.copytree(tmp_path / "earlier", log)
-        assert provider.inspect_data("n3").ahead
+        assert provider.inspector.inspect_data("n3").ahead
         done(do(session, "recover-quorum", "n3", override=NAME))
         assert [value(provider, "n3", f"key{number}".encode()) for number in range(9)] == ["x"] * 9
 
@@ -367,9 +367,9 @@ def test_cluster_whose_members_have_changed_is_recovered(tmp_path: Path, version
         etcdctl(provider, "put", "color", "blue")
         etcdctl(provider, "put", "later", "1")
         assert value(provider, "n1") == "blue"
-        provider.plan_kill("n2").run()
+        provider.lifecycle.plan_kill("n2").run()
         wait_until(lambda: len(session.fresh(3).answers) == 1, "one is gone")
-        before = provider.inspect_data("n1")
+        before = provider.inspector.inspect_data("n1")
         plan = prepare(session, "recover-quorum", options={"node": "n1"})
         assert (
             any(text.startswith("afterwards the cluster has the same ID") for text in plan.consequences)
@@ -384,9 +384,9 @@ def test_cluster_whose_members_have_changed_is_recovered(tmp_path: Path, version
             assert [member.id for member in session.state().members] == [before.member_id]
             assert {member for member, _ in before.peers} <= {
                 before.member_id,
-                *provider.inspect_data("n1").removed,
+                *provider.inspector.inspect_data("n1").removed,
             }
-        provider.stop_node("n1", 10)
+        provider.lifecycle.plan_stop("n1", 10).run()
         wait_until(lambda: not session.fresh(3).answers, "it is down")
         done(do(session, "start-node", "n1"))
         assert ready(session, 1).cluster_id == new
@@ -409,7 +409,7 @@ def test_recovery_started_by_an_older_version_is_resumed(tmp_path: Path) -> None
         data, archived = tmp_path / "c/n1", tmp_path / f"c/aside/n1-{plan.id}/n1"
         shutil.rmtree(data)
         shutil.copytree(archived, data)
-        assert provider.inspect_data("n1").members == 3
+        assert provider.inspector.inspect_data("n1").members == 3
         (left,) = session.changes.interrupted()
         done(session.execute(session.changes.resume(left), override=NAME))
         assert [member.name for member in session.fresh(3).members] == ["n1"]
@@ -432,8 +432,10 @@ def grow(provider: LocalProvider, name: str) -> None:
     try:
         added = api.member_add(place.peer_urls, 5, learner=True)
         members = {"n1": node(provider, "n1").peer_urls[0], name: place.peer_urls[0]}
-        provider.plan_prepare(NewNode(name, place.peer_urls[0], place.client_urls[0]), members).run()
-        provider.start_node(name)
+        provider.provisioning.plan_prepare(
+            NewNode(name, place.peer_urls[0], place.client_urls[0]), members
+        ).run()
+        provider.lifecycle.plan_start(name).run()
 
         def promoted() -> bool:
             try:
@@ -465,7 +467,7 @@ def test_recovery_can_be_undone_only_until_clients_may_write(tmp_path: Path) -> 
             result = later.execute(later.changes.undo(later.changes.interrupted()[0]), override=NAME)
             assert result.outcome is Outcome.DONE, result.message
             for name in ("n2", "n3"):
-                provider.start_node(name)
+                provider.lifecycle.plan_start(name).run()
             ready(later)
             assert value(provider, "n3") == "blue"
             lose_two(provider, tmp_path / "c", data=False)
@@ -502,7 +504,7 @@ def test_failed_recovery_restarts_the_survivor_and_leaves_the_others_untouched(
         assert session.changes.interrupted() == ()
         assert node(provider, "n1").run_state is RunState.RUNNING
         for name in ("n2", "n3"):
-            provider.start_node(name)
+            provider.lifecycle.plan_start(name).run()
         ready(session)
         assert {value(provider, name) for name in ("n1", "n2", "n3")} == {"blue"}
 
@@ -517,7 +519,7 @@ def test_damaged_survivor_database_leaves_the_others_intact(tmp_path: Path, seen
             for number in range(300):
                 api.put(f"key{number}".encode(), b"x" * 1000, 5)
         for name in provider.node_names():
-            provider.stop_node(name, 10)
+            provider.lifecycle.plan_stop(name, 10).run()
         wait_until(lambda: not session.fresh(3).answers, "all are down")
         file = tmp_path / "c/n1/member/snap/db"
         pages = [0] if seen else [at.start() // 4096 for at in re.finditer(b"key5", file.read_bytes())]
@@ -534,6 +536,6 @@ def test_damaged_survivor_database_leaves_the_others_intact(tmp_path: Path, seen
             assert result.outcome is Outcome.FAILED, result.message
             assert result.message.endswith("everything was undone"), result.message
         for name in ("n2", "n3"):
-            provider.start_node(name)
+            provider.lifecycle.plan_start(name).run()
         wait_until(lambda: len(session.fresh(3).answers) >= 2, "the others serve")
         assert value(provider, "n2", b"key299") == "x" * 1000

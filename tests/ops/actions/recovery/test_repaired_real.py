@@ -44,7 +44,7 @@ class Scene:
         wait_until(lambda: healthy(node(self.provider, "n1").client_urls[0]), "it serves", 60)
 
     def stop(self):
-        self.provider.stop_node("n1", 20)
+        self.provider.lifecycle.plan_stop("n1", 20).run()
 
     def wipe(self):
         shutil.rmtree(self.settings["data-dir"], ignore_errors=True)

@@ -29,8 +29,8 @@ def test_recovery_waits_until_the_temporary_etcd_handles_signals(tmp_path, monke
         etcdctl(provider, "defrag")  # flushes the database
         etcdctl(provider, "put", "color", "green")
         for name in provider.node_names():
-            provider.plan_kill(name).run()
-        assert provider.inspect_data(leader).unapplied_writes
+            provider.lifecycle.plan_kill(name).run()
+        assert provider.inspector.inspect_data(leader).unapplied_writes
 
         plan = prepare(session, "recover-quorum", options={"node": leader})
         done(session.execute(plan, override=NAME))

@@ -42,7 +42,7 @@ def test_discarding_writes_to_a_restored_cluster_requires_acceptance(tmp_path: P
             assert (refused.outcome, refused.loses_data) == (Outcome.REFUSED, True)
             assert " 100 writes that the old data lacks, which would be lost" in refused.message
             for name in serving:
-                provider.stop_node(name, 20)
+                provider.lifecycle.plan_stop(name, 20).run()
             wait_until(lambda: not later.fresh(3).answers, "all are down")
             refused = later.execute(later.changes.undo(interrupted), override=NAME)
             assert " 100 writes that the old data lacks" in refused.message
@@ -66,14 +66,14 @@ def test_undo_stops_externally_started_nodes_and_requires_acceptance(tmp_path: P
 
             def serve() -> None:
                 for name in serving:
-                    provider.start_node(name)
+                    provider.lifecycle.plan_start(name).run()
                 wait_until(lambda: later.fresh(3).leader_id is not None, "two of three serve")
 
             serve()
             put(provider, serving[0], 100)
             (interrupted,) = later.changes.interrupted()
             for name in serving:
-                provider.stop_node(name, 20)
+                provider.lifecycle.plan_stop(name, 20).run()
             wait_until(lambda: not later.fresh(3).answers, "all are down")
             refused = later.execute(later.changes.undo(interrupted), override=NAME)
             assert " 100 writes that the old data lacks" in refused.message
@@ -101,11 +101,11 @@ def test_resume_requires_acceptance_if_the_old_cluster_accepted_writes(tmp_path:
             (interrupted,) = later.changes.interrupted()
             assert not any(not verdict.ok for verdict in later.verdicts(later.changes.resume(interrupted)))
             for name in others:
-                provider.start_node(name)
+                provider.lifecycle.plan_start(name).run()
             wait_until(lambda: later.fresh(3).leader_id is not None, "two of three serve")
             put(provider, others[0], 100)
             for name in others:
-                provider.plan_kill(name).run()
+                provider.lifecycle.plan_kill(name).run()
             wait_until(lambda: not later.fresh(3).answers, "all are down")
             refused = later.execute(later.changes.resume(interrupted), override=NAME)
             assert (refused.outcome, refused.loses_data) == (Outcome.REFUSED, True)
@@ -158,7 +158,7 @@ def test_resumed_undo_protects_the_writes_to_the_restored_cluster(tmp_path: Path
         plan = prepare(session, "restore", options={"snapshot": saved(session, tmp_path / "saved")})
         cut_off(session, plan, len(plan.steps) - 1, NAME)
         cut_off(session, session.changes.undo(*session.changes.interrupted()), 1)
-        provider.start_node("n1")
+        provider.lifecycle.plan_start("n1").run()
         ready(session, 1)
         put(provider, "n1", 1)
         refused = session.execute(session.changes.resume(*session.changes.interrupted()), override=NAME)

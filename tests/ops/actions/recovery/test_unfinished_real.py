@@ -39,12 +39,12 @@ def reboot(provider, *names):
     """Start etcd as a service manager would, without the checks of a plan."""
     for name in names:
         with contextlib.suppress(NodeError):
-            provider.start_node(name)
+            provider.lifecycle.plan_start(name).run()
 
 
 def stop(provider, *names):
     for name in names:
-        provider.stop_node(name, 20)
+        provider.lifecycle.plan_stop(name, 20).run()
 
 
 def first_finding(session):

@@ -18,7 +18,7 @@ pytestmark = pytest.mark.timeout(240)
 
 def kill(provider, session, *names):
     for name in names:
-        provider.plan_kill(name).run()
+        provider.lifecycle.plan_kill(name).run()
     wait_until(lambda: all(session.fresh(3).node(name).run_state.has_ended for name in names), "they exit")
 
 
@@ -49,7 +49,7 @@ def test_restore_keeps_keys_that_were_written_after_the_review_and_before_a_resu
         cut_off(session, plan, [step.verb for step in plan.steps].index("data.shelve"), "demo")
         (carried,) = (Path(step.args["path"]) for step in plan.steps if step.verb == "v2.save")
         assert session.interrupted() and carried.exists()
-        provider.start_node("n1")
+        provider.lifecycle.plan_start("n1").run()
         ready(session, 1)
         later = gateway.v2("PUT", "/pg/status", value="4711")
         kill(provider, session, "n1")
@@ -95,7 +95,7 @@ def test_losing_keys_needs_consent_unless_the_snapshot_has_them(tmp_path, monkey
         assert not loss(own)
         assert "all of its data" not in str(prepare(session, "recover-quorum").steps)
 
-        Path(provider.data_files("n1").path).rename(tmp_path / "gone")
+        Path(provider.data.data_files("n1").path).rename(tmp_path / "gone")
         assert loss(saved).startswith("the new cluster will have no v2 keys")
         assert not loss(own)
         Path(f"{own}.v2").unlink()

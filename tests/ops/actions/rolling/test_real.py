@@ -50,11 +50,11 @@ def test_writer_notices_a_lost_write_and_a_gap(tmp_path: Path) -> None:
         wait_healthy(provider)
         with Writer(provider.seeds()) as writer:
             writer.wait_for(5)
-            provider.plan_kill("n1").run()
+            provider.lifecycle.plan_kill("n1").run()
             assert not healthy(provider.seeds()[0])
             # The writer pauses between writes, so wait until one has failed.
             wait_until(lambda: bool(writer.errors), "a write fails")
-            provider.start_node("n1")
+            provider.lifecycle.plan_start("n1").run()
             writer.wait_for(5)
             writer.stop()
             etcdctl(provider, "del", "writer/00000003")

@@ -79,7 +79,7 @@ def test_upgrade_from_34_to_35_loses_no_writes(tmp_path: Path) -> None:
         assert tally.longest_gap < scaled_timeout(ELECTIONS)
         # The leader raises the cluster version within seconds. After that, no downgrade is possible.
         wait_until(lambda: cluster_version(provider.seeds()[0]).startswith("3.5"), "cluster version", 30)
-        older = next(r.version for r in provider.releases() if r.version.startswith("3.4"))
+        older = next(r.version for r in provider.lifecycle.releases() if r.version.startswith("3.4"))
         with pytest.raises(GuardRefused, match="does not support a downgrade"):
             actions.plan_downgrade(Request(context.fresh(5), provider, options={"version": older}))
         context.close()

@@ -45,7 +45,7 @@ def test_quota_is_raised_under_nospace_and_a_member_that_does_not_start_is_rolle
             settings="logger=zap log-outputs=/missing/etcd.log",
         )
         assert result.outcome is Outcome.FAILED and "rolled back: restored" in result.message, result.message
-        assert "log-outputs" not in session.provider.running_settings("n1")
+        assert "log-outputs" not in session.provider.inspector.running_settings("n1")
         assert session.writer(member).get(b"0", 5) is not None
         rule = {"min_free_percent": 0, "min_free_bytes": 0}
         assert "only voter" in defragment_if_needed(session, **rule).line

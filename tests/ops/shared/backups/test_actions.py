@@ -18,9 +18,9 @@ from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.shared.backups import save_snapshot
 from etcdtui.ops.shared.backups.snapshots import origin_of
 from etcdtui.ops.shared.backups.store import SnapshotStore
-from etcdtui.providers.base import Provider
 from etcdtui.providers.operation import Operation
 from tests.model.build import snapshot, up
+from tests.ops.actions.nodes.planning import Bare
 from tests.ops.shared.backups.conftest import SavedMember
 from tests.support.object_storage import BUCKET
 
@@ -28,9 +28,7 @@ CLUSTER = snapshot([up(1, revision=40)])
 
 
 def request(settings: Snapshots, **options: Any) -> Request:
-    return Request(
-        CLUSTER, cast("Provider", SimpleNamespace(kind="endpoints")), None, options, "p1", settings
-    )
+    return Request(CLUSTER, Bare(), None, options, "p1", settings)
 
 
 def test_form_proposes_the_settings_of_the_profile() -> None:

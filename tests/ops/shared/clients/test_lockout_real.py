@@ -91,7 +91,7 @@ def test_restore_that_may_lock_out_an_api_server_is_incomplete(tmp_path):
         for name, key in (("plain", "/app/pods/1"), ("kubernetes", NAMESPACE)):
             etcdctl(provider, f"--user={ROOT}", "put", key, "x")
             etcdctl(provider, f"--user={ROOT}", "snapshot", "save", str(tmp_path / f"{name}.db"))
-        provider.plan_kill("n1").run()
+        provider.lifecycle.plan_kill("n1").run()
         wait_until(lambda: not session.fresh(20).answers, "no member responds")
 
         for name, is_incomplete in (("plain", False), ("kubernetes", True)):

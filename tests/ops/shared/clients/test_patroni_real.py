@@ -92,13 +92,13 @@ def test_review_depends_on_quorum_pause_and_failsafe_mode(tmp_path):
         put(api, {"/service/shop/leader": "pg2"})
         assert "makes pg1 the leader of Patroni (shop), but its primary is pg2" in against_restore()[0]
 
-        provider.plan_kill("n2").run()
-        provider.plan_kill("n3").run()
+        provider.lifecycle.plan_kill("n2").run()
+        provider.lifecycle.plan_kill("n3").run()
         wait_until(lambda: session.fresh(20).leader_id is None, "quorum is lost")
         text = review("recover-quorum", node="n1")
         assert "`patronictl pause --wait shop` cannot work" in text and "(old) is paused, so" in text
 
-        provider.plan_kill("n1").run()
+        provider.lifecycle.plan_kill("n1").run()
         wait_until(lambda: not session.fresh(20).answers, "no member responds")
         assert "its primary is unknown" in against_restore()[0]
 

@@ -30,7 +30,7 @@ def run_by_hand(provider, name, command):
     provider._cluster.node(name).start(command, node(provider, name).etcd_version)
     wait_until(lambda: healthy(node(provider, name).client_urls[0]), "it serves", 60)
     yield
-    provider.stop_node(name, 20)
+    provider.lifecycle.plan_stop(name, 20).run()
 
 
 def losses(plan):

@@ -185,7 +185,7 @@ def test_recovery_is_done_only_if_the_cluster_has_the_old_data(tmp_path, is_rest
         commands = {name: command_of(provider, name) for name in provider.node_names()}
         snapshot = snapshot_of(session, tmp_path / "saved")
         put(provider, "n1", "orders", 3)
-        provider.stop_node("n2", 20)
+        provider.lifecycle.plan_stop("n2", 20).run()
         wait_until(lambda: session.fresh(3).leader_id is None, "the quorum is lost")
         plan = prepare(session, "recover-quorum", options={"node": "n1"})
         cut_off(session, plan, [step.verb for step in plan.steps].index("data.shelve"), NAME)
@@ -223,7 +223,7 @@ def test_archive_of_a_damaged_member_is_covered_by_raft(tmp_path):
     with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
         ready(session)
         put(provider, "n1", "orders", 2)
-        provider.stop_node("n3", 20)
+        provider.lifecycle.plan_stop("n3", 20).run()
         (tmp_path / "c/n3/member/snap/db").write_bytes(b"damaged")
         ready(session, answering=2)
 
@@ -239,12 +239,12 @@ def test_old_members_rejoin_after_our_recovery_and_going_back_needs_consent(tmp_
     with cluster(tmp_path / "c", 3, version) as provider, console(provider, tmp_path) as session:
         ready(session)
         put(provider, "n1", "early", 2)
-        provider.stop_node("n1", 20)
+        provider.lifecycle.plan_stop("n1", 20).run()
         ready(session, answering=2)
         put(provider, "n2", "late", 1)
         assert value(provider, "n3", b"late/0") == "x"
         for name in ("n2", "n3"):
-            provider.stop_node(name, 20)
+            provider.lifecycle.plan_stop(name, 20).run()
             shutil.move(tmp_path / "c" / name, tmp_path / name)
 
         done(do(session, "recover-quorum", override=NAME, node="n1"))
@@ -281,13 +281,13 @@ def test_repeated_value_hides_no_loss_and_consent_is_asked_once(tmp_path):
         ready(session)
         command = command_of(provider, "n1")
         put(provider, "n1", "health", 1, b"ok")
-        provider.stop_node("n1", 20)
+        provider.lifecycle.plan_stop("n1", 20).run()
         ready(session, answering=2)
         put(provider, "n2", "orders", 20)
         put(provider, "n2", "health", 1, b"ok")
         assert value(provider, "n3", b"orders/19") == "x"
         for name in ("n2", "n3"):
-            provider.stop_node(name, 20)
+            provider.lifecycle.plan_stop(name, 20).run()
 
         with run_by_hand(provider, "n1", [*command, "--force-new-cluster"]):
             for _ in range(30):
@@ -313,7 +313,7 @@ def test_damaged_data_of_a_member_that_never_started_here_is_unknown(tmp_path):
         snapshot = snapshot_of(session, tmp_path / "saved")
         put(provider, "n3", "orders", 3)
         for name in provider.node_names():
-            provider.stop_node(name, 20)
+            provider.lifecycle.plan_stop(name, 20).run()
         (tmp_path / "c/n3/member/snap/db").write_bytes(b"damaged")
         for name, command in commands.items():
             restore_by_hand(command, snapshot, CURRENT)
@@ -329,19 +329,19 @@ def test_recovery_under_the_same_id_judges_older_archives_again(tmp_path):
     with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
         ready(session)
         put(provider, "n1", "early", 1)
-        provider.stop_node("n1", 20)
+        provider.lifecycle.plan_stop("n1", 20).run()
         ready(session, answering=2)
         put(provider, "n2", "orders", 5)
         assert value(provider, "n3", b"orders/4") == "x"
         shutil.copytree(tmp_path / "c/n1", tmp_path / "lagging")
-        provider.start_node("n1")
+        provider.lifecycle.plan_start("n1").run()
         ready(session)
         done(do(session, "remove-member", "n3"))
         (removed,) = archives(session)
         assert removed.is_harmless
 
         for name in ("n1", "n2"):
-            provider.stop_node(name, 20)
+            provider.lifecycle.plan_stop(name, 20).run()
             shutil.rmtree(tmp_path / "c" / name)
         shutil.move(tmp_path / "lagging", tmp_path / "c/n1")
         with console(provider, tmp_path / "later") as later:
@@ -358,7 +358,7 @@ def test_recovered_member_is_named_if_the_old_members_serve_instead(tmp_path):
             commands = {name: command_of(provider, name) for name in ("n2", "n3")}
             put(provider, "n1", "early", 100)
             for name in commands:
-                provider.stop_node(name, 20)
+                provider.lifecycle.plan_stop(name, 20).run()
                 shutil.move(tmp_path / "c" / name, tmp_path / name)
             wait_until(lambda: session.fresh(3).leader_id is None, "the quorum is lost")
             done(do(session, "recover-quorum", override=NAME, node="n1"))

@@ -91,15 +91,15 @@ def test_only_a_former_member_with_newer_writes_is_protected(tmp_path, version):
         put(provider, "n1", "before", 30, b"x" * 50_000)
         put(provider, "n1", "early", 3)
         assert value(provider, "n2", b"early/2") == "x"
-        provider.stop_node("n2", 20)
+        provider.lifecycle.plan_stop("n2", 20).run()
         shutil.copytree(tmp_path / "c/n2", tmp_path / "stale")
-        provider.start_node("n2")
+        provider.lifecycle.plan_start("n2").run()
         ready(session)
-        provider.stop_node("n1", 20)
+        provider.lifecycle.plan_stop("n1", 20).run()
         ready(session, answering=2)
         put(provider, "n3", "orders", 5)
-        provider.plan_kill("n2").run()
-        provider.stop_node("n3", 20)
+        provider.lifecycle.plan_kill("n2").run()
+        provider.lifecycle.plan_stop("n3", 20).run()
         shutil.rmtree(tmp_path / "c/n2")
         (tmp_path / "stale").rename(tmp_path / "c/n2")
 
@@ -132,9 +132,9 @@ def test_uncommitted_entries_of_a_deposed_leader_are_no_loss(tmp_path):
                 process.kill()
             with pytest.raises(EtcdError):
                 api.put(b"never", b"x", 1)
-        provider.plan_kill(leader.name).run()
+        provider.lifecycle.plan_kill(leader.name).run()
         for name in others:
-            provider.start_node(name)
+            provider.lifecycle.plan_start(name).run()
         state = ready(session, answering=2)
 
         assert all(
@@ -179,7 +179,7 @@ def test_resumed_removal_keeps_a_node_from_which_the_cluster_was_recovered(tmp_p
             ready(session)
             command = command_of(provider, "n3")
             put(provider, "n3", "early", 1)
-            provider.stop_node("n3", 20)
+            provider.lifecycle.plan_stop("n3", 20).run()
             ready(session, answering=2)
             plan = prepare(session, "remove-member", "n3")
             cut_off(session, plan, [step.verb for step in plan.steps].index("node.retire"), NAME)

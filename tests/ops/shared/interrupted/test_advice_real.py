@@ -121,7 +121,7 @@ def test_majority_without_data_and_half_of_its_recovery(tmp_path):
         ready(session)
         operator = Operator(session, "n2", saved(session, tmp_path / "saved"))
         for name in ("n2", "n3"):
-            provider.stop_node(name, 20)
+            provider.lifecycle.plan_stop(name, 20).run()
             shutil.rmtree(provider.directory / name)
         wait_until(lambda: session.fresh(3).leader_id is None, "the quorum is lost")
         refusals = operator.require_no_cycle()
@@ -139,12 +139,12 @@ def test_writes_to_a_copy_of_the_archive(single):
     shutil.copytree(
         Path(provider.data.archive_path("n1", plan.id), "member"), provider.directory / "n1/member"
     )
-    provider.start_node("n1")
+    provider.lifecycle.plan_start("n1").run()
     ready(session, 1)
     etcdctl(provider, "put", "late", "x")
     operator.require_no_cycle()
 
-    provider.stop_node("n1", 20)
+    provider.lifecycle.plan_stop("n1", 20).run()
     operator.require_no_cycle()
 
 
@@ -154,16 +154,16 @@ def test_writes_to_both_the_recovered_and_the_old_cluster(tmp_path):
         ready(session)
         operator = Operator(session, "n2", saved(session, tmp_path / "saved"))
         for name in ("n2", "n3"):
-            provider.stop_node(name, 20)
+            provider.lifecycle.plan_stop(name, 20).run()
         wait_until(lambda: session.fresh(3).leader_id is None, "the quorum is lost")
         plan = prepare(session, "recover-quorum", options={"node": "n1"})
         interrupt(session, plan, "alarm.clear")
         put(provider, "n1")
-        provider.stop_node("n1", 20)
+        provider.lifecycle.plan_stop("n1", 20).run()
         operator.require_no_cycle()
 
         for name in ("n2", "n3"):
             provider.data.plan_unarchive(name, plan.id).run()
-            provider.start_node(name)
+            provider.lifecycle.plan_start(name).run()
         put(provider, "n2")
         operator.require_no_cycle()

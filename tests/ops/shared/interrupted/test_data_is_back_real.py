@@ -26,7 +26,7 @@ def move_back(provider, name, plan):
     shutil.rmtree(member, ignore_errors=True)
     member.parent.mkdir(exist_ok=True)
     Path(provider.data.archive_path(name, plan.id), "member").rename(member)
-    provider.start_node(name)
+    provider.lifecycle.plan_start(name).run()
 
 
 def stopped_by(plan):
@@ -63,7 +63,7 @@ def test_undo_stops_only_the_member_that_still_has_the_new_data(tmp_path):
         old = ready(session).cluster_id
         plan = interrupt_restore(session, tmp_path, "alarm.clear")
         for name in ("n1", "n2"):
-            provider.stop_node(name, 20)
+            provider.lifecycle.plan_stop(name, 20).run()
         for name in ("n1", "n2"):
             move_back(provider, name, plan)
         assert value(provider, "n1") == "red"

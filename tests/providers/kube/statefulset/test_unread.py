@@ -122,7 +122,7 @@ def test_scaling_back_is_the_fix_for_a_scale_down(poll, size, replicas, members,
     first, *others = ranked(diagnose(provider, state))
     assert (first.code, first.remedy, bool(first.proof)) == (Code.SCALED_DOWN, "start-all", bool(members))
     assert not any(finding.remedy for finding in others)
-    assert f"to {size} replicas" in provider.plan_start_all().summary
+    assert f"to {size} replicas" in provider.orchestration.pods.plan_start_all().summary
     assert is_refused(provider, state, "recover-quorum")
 
 
@@ -208,7 +208,7 @@ def test_lost_quorum_is_force_deleted_only_with_a_waiver(poll, monkeypatch, lost
 
 def test_volumes_of_removed_members_are_not_started_but_archived_by_a_rebuild(poll):
     provider, state = poll(Cluster(5, 1, members=3))
-    assert "to 3 replicas" in provider.plan_start_all().summary
+    assert "to 3 replicas" in provider.orchestration.pods.plan_start_all().summary
     steps = plan(provider, state, "recover-quorum").steps
     assert [step.node for step in steps if step.verb == "node.restore"] == ["etcd-0", "etcd-1", "etcd-2"]
     assert [step.node for step in steps if step.verb == "data.shelve-former"] == ["etcd-3", "etcd-4"]
@@ -296,7 +296,7 @@ def test_read_only_session_inspects_data_without_creating_a_pod(poll, monkeypatc
     reading = Session(provider, profile="test", read_only=True).provider
     assert reading.inspector.needs_helper_pod and reading.inspector.inspect_data("etcd-2").empty
     with pytest.raises(NotOffered, match="helper pod"):
-        reading.inspect_data("etcd-1")
+        reading.inspector.inspect_data("etcd-1")
 
 
 def test_idle_poll_reads_only_the_statefulset_and_its_pods(poll):

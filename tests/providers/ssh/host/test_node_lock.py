@@ -44,9 +44,9 @@ def test_host_lock_is_released_with_its_console_and_taken_over_only_from_a_silen
             server.authorize(key)
         (tmp_path / "known_hosts").write_text("".join(s.known_hosts_line for s in servers))
         with console(tmp_path, servers, key) as first, console(tmp_path, servers[:1], key) as second:
-            assert second.nodes_locked() is None
+            assert second.locking.nodes_locked() is None
             # Both hosts are the same machine, and the plan must not lock itself out.
-            lock = first.lock_nodes("the first")
+            lock = first.locking.lock_nodes("the first")
             (file,) = (
                 path
                 for folder in (Path("/run/etcdtui"), tmp_path)
@@ -55,20 +55,20 @@ def test_host_lock_is_released_with_its_console_and_taken_over_only_from_a_silen
             os.utime(file, (0, 0))
             wait_until(lambda: file.stat().st_mtime, "a renewal")
             with pytest.raises(NodesLocked) as refusal:
-                second.lock_nodes("the second", force=True)
+                second.locking.lock_nodes("the second", force=True)
             assert not refusal.value.forcible
             monkeypatch.setattr(node_lock, "SILENCE_LIMIT", 0)
-            taken = second.nodes_locked()
+            taken = second.locking.nodes_locked()
             assert taken is not None and (taken.holder, taken.forcible) == ("the first", True)
             with pytest.raises(NodesLocked):
-                second.lock_nodes("the second")
+                second.locking.lock_nodes("the second")
             assert not lock.lost()
-            other = second.lock_nodes("the second", force=True)
+            other = second.locking.lock_nodes("the second", force=True)
             wait_until(lock.lost, "the first has lost it")
             assert not other.lost()
             second.close()
-            wait_until(lambda: first.nodes_locked() is None, "it is gone with its console")
-            first.lock_nodes("the first").release()
+            wait_until(lambda: first.locking.nodes_locked() is None, "it is gone with its console")
+            first.locking.lock_nodes("the first").release()
 
 
 @pytest.mark.slow
@@ -77,7 +77,7 @@ def test_hosts_can_be_locked_before_the_bootstrap(stage: Stage) -> None:
     """Two consoles that bootstrap the same cluster also exclude each other."""
     with closing(stage.session(stage.boot)) as first, closing(stage.session(stage.boot)) as second:
         assert first.provider.locking is not None and second.provider.locking is not None
-        lock = first.provider.lock_nodes("the first")
-        taken = second.provider.nodes_locked()
+        lock = first.provider.locking.lock_nodes("the first")
+        taken = second.provider.locking.nodes_locked()
         assert taken is not None and taken.holder == "the first"
         lock.release()

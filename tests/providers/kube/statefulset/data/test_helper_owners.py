@@ -70,7 +70,7 @@ def test_deleting_a_pvc_deletes_only_the_helper_pods_that_mount_it(offline, help
     api.add_helper("etcd-1")
     mounting = api.add_helper("etcd-3", **helper)
 
-    provider.plan_discard("etcd-3").run()
+    provider.orchestration.replicas.plan_discard("etcd-3").run()
     assert api.deleted == [mounting, "data-etcd-3"]
 
 
@@ -81,7 +81,7 @@ def test_pvc_that_another_console_reads_is_not_deleted(offline, monkeypatch, cre
     reader = api.add_helper("etcd-3", creator)
 
     with pytest.raises(NodeError, match="another console") as refusal:
-        provider.plan_discard("etcd-3").run()
+        provider.orchestration.replicas.plan_discard("etcd-3").run()
     assert f"delete pod {reader}" in refusal.value.hint
     assert api.deleted == []
 
@@ -96,7 +96,7 @@ def test_deletion_continues_once_the_other_console_has_finished(offline, monkeyp
         yield
 
     monkeypatch.setattr(helper_owners, "attempts", attempts)
-    provider.plan_discard("etcd-3").run()
+    provider.orchestration.replicas.plan_discard("etcd-3").run()
     assert api.deleted == ["data-etcd-3"]
 
 
@@ -106,5 +106,5 @@ def test_start_ends_another_read_only_on_its_own_volume(offline):
     abandoned = api.add_helper("etcd-1", EXITED)
     in_the_way = api.add_helper("etcd-2", RUNNING)
 
-    provider.plan_start("etcd-2").run()
+    provider.lifecycle.plan_start("etcd-2").run()
     assert api.deleted == [abandoned, in_the_way]

@@ -285,7 +285,7 @@ def test_common_charts_are_parsed_correctly(name: str) -> None:
     assert (lost in output) if lost else output == ""
     provider = KubeProvider(KubeProfile(name="test"))
     provider._state = StatefulSetState(etcd, {})
-    assert provider.manages_members() is (name == "bitnami")
+    assert provider.orchestration.replicas.manages_members() is (name == "bitnami")
     if peer_url:
         assert change_settings(made, {}, {"initial-cluster-state": "existing"}).container
 
@@ -375,7 +375,7 @@ def test_other_software_on_etcd_ports_is_not_etcd() -> None:
         change_settings(made, {}, {"initial-cluster-state": "existing"})
     provider = KubeProvider(KubeProfile(name="test"))
     provider._state = StatefulSetState(read_set(made), {})
-    assert not provider.can_fetch("3.6.4")
+    assert not provider.orchestration.pods.can_fetch("3.6.4")
 
 
 def test_etcd_container_is_distinguished_from_sidecars() -> None:

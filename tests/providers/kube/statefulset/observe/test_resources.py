@@ -53,7 +53,7 @@ def test_self_registering_pod_is_expected_at_the_scheme_of_its_peers(tls_port: i
     state = StatefulSetState(read_set(resource), {})
     client = SimpleNamespace(state=lambda: state, refresh=lambda: state, ordinal_of=state.etcd.ordinal)
 
-    (node,) = Scaling(client, Lifecycle(client)).next_nodes(1)
+    (node,) = Scaling(client, Lifecycle(client)).orchestration.replicas.next_nodes(1)
     assert node.peer_url == f"{scheme}://etcd-3.etcd.shop.svc.cluster.local:2380"
 
 
@@ -72,14 +72,15 @@ def test_pod_whose_prestop_hook_removes_its_member_cannot_be_restarted_or_stoppe
     running = {**pod(), "spec": {"containers": [container]}}
     provider._state = StatefulSetState(read_set(resource), {"etcd-0": running})
     provider._reader = FakeReader(provider._state)  # type: ignore[assignment]
-    assert "its preStop script removes its member: stopping is refused" in provider.stop_blocked_reason(
-        "etcd-2"
+    assert (
+        "its preStop script removes its member: stopping is refused"
+        in provider.orchestration.pods.stop_blocked_reason("etcd-2")
     )
     way = "remove the preStop hook from its template first"
     with pytest.raises(ProviderError, match=way):
-        checked(provider.plan_restart("etcd-0"))
+        checked(provider.lifecycle.plan_restart("etcd-0"))
     with pytest.raises(ProviderError, match=way):
-        checked(provider.plan_stop_all())
+        checked(provider.orchestration.pods.plan_stop_all())
     provider.close()
 
 
@@ -89,7 +90,7 @@ def test_unlistable_pvcs_are_not_assumed_to_be_deleted() -> None:
     unread = StatefulSetState(read_set(manifest("config-files", replicas=1)), {})
     provider._state, provider._reader = unread, FakeReader(unread)  # type: ignore[assignment]
     with pytest.raises(ProviderError, match="its PVCs could not be read"):
-        provider.plan_discard("etcd-1").run()
+        provider.orchestration.replicas.plan_discard("etcd-1").run()
     provider._state, provider._reader = None, None
     provider.close()
 
@@ -517,7 +518,7 @@ def test_settings_are_read_from_the_template_and_the_pod_config_file() -> None:
     provider = KubeProvider(KubeProfile(name="test"))
     provider._state = StatefulSetState(etcd, {})
     provider._reader = _Objects({"set": resource, f"core/configmaps/{etcd.config_map}": files})  # type: ignore[assignment]
-    settings = provider.node_settings("etcd-1")
+    settings = provider.settings.node_settings("etcd-1")
     assert refused(settings, (3, 7)) == ("--experimental-memory-mlock (StatefulSet etcd)",)
     assert ignored(settings, (3, 7)) == (f"discovery (ConfigMap {etcd.config_map})",)
     provider._state, provider._reader = None, None

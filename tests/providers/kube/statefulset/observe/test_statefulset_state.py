@@ -64,9 +64,11 @@ def seen(provider: KubeProvider, etcd: EtcdSet, **more: Any) -> StatefulSetState
 def test_pods_are_counted_from_the_first_ordinal(provider: KubeProvider) -> None:
     """Regression test: with pods etcd-1 to etcd-3, stopping etcd-2 used to stop etcd-3."""
     seen(provider, read_set(manifest("config-files", ordinals={"start": 1})))
-    assert "the highest ordinal first, and that is etcd-3" in provider.stop_blocked_reason("etcd-2")
-    assert provider.stop_blocked_reason("etcd-3") == ""
-    assert provider.removal_order() == ("etcd-3", "etcd-2", "etcd-1")
+    assert "the highest ordinal first, and that is etcd-3" in provider.orchestration.pods.stop_blocked_reason(
+        "etcd-2"
+    )
+    assert provider.orchestration.pods.stop_blocked_reason("etcd-3") == ""
+    assert provider.orchestration.replicas.removal_order() == ("etcd-3", "etcd-2", "etcd-1")
 
 
 def on_volume(kind: str, **volume: Any) -> dict[str, Any]:
@@ -129,7 +131,11 @@ def test_ordered_ready_pod_waits_for_unready_lower_ordinals(provider: KubeProvid
 
 def test_pod_actions_are_refused_in_a_terminating_namespace(provider: KubeProvider) -> None:
     state = seen(provider, read_set(manifest("config-files")), ending="namespace shop is being deleted")
-    for plan in (provider.plan_restart, provider.plan_kill, provider.plan_start):
+    for plan in (
+        provider.lifecycle.plan_restart,
+        provider.lifecycle.plan_kill,
+        provider.lifecycle.plan_start,
+    ):
         with pytest.raises(ProviderError, match=r"^namespace shop is being deleted: "):
             checked(plan("etcd-2"))
     (only,) = drift(state, ClusterState("t"))
@@ -140,15 +146,15 @@ def test_stop_is_refused_if_scaling_down_deletes_pvcs(provider: KubeProvider) ->
     policy = {"whenScaled": "Delete", "whenDeleted": "Retain"}
     seen(provider, read_set(manifest("config-files", persistentVolumeClaimRetentionPolicy=policy)))
     with pytest.raises(NodeError, match="set its whenScaled to Retain"):
-        checked(provider.plan_stop("etcd-2"))
+        checked(provider.lifecycle.plan_stop("etcd-2"))
 
 
 def test_immutable_config_map_is_refused_before_the_first_step(provider: KubeProvider) -> None:
     seen(provider, read_set(manifest("config-files")), immutable=True)
     new = NewNode("etcd-3", "http://a:2380", "http://a:2379")
     for describe in (
-        lambda: checked(provider.plan_prepare(new, {})),
-        lambda: checked(provider.plan_dry_run()),
+        lambda: checked(provider.provisioning.plan_prepare(new, {})),
+        lambda: checked(provider.orchestration.volumes.plan_dry_run()),
     ):
         with pytest.raises(NotOffered, match="with the pods' files is immutable"):
             describe()
@@ -263,8 +269,8 @@ def test_scaling_outside_the_autoscaler_range_is_refused(provider: KubeProvider)
     state = seen(provider, read_set(manifest("config-files")), autoscaler=scaler)
     for replicas in (2, 5):
         with pytest.raises(ProviderError, match=f"it would revert scaling to {replicas} .*delete hpa hpa"):
-            provider.resize_notes(replicas)
-    assert provider.resize_notes(4) == ()
+            provider.orchestration.owner.resize_notes(replicas)
+    assert provider.orchestration.owner.resize_notes(4) == ()
     assert any("ignores etcd membership" in f.message for f in drift(state, ClusterState("t")))
 
 

@@ -104,10 +104,16 @@ def test_bitnami_pods_with_unknown_settings_register_themselves() -> None:
     """A removed Bitnami member would add itself again, so its pod must be removed first."""
     provider = KubeProvider(KubeProfile(name="test"))
     provider._state = StatefulSetState(read_set(template(image="docker.io/bitnami/etcd:3.6")), {})
-    assert provider.manages_members() and provider.registers_itself("etcd-2")
-    assert provider.stop_blocked_reason("etcd-2") == ""
+    assert (
+        provider.orchestration.replicas.manages_members()
+        and provider.orchestration.replicas.registers_itself("etcd-2")
+    )
+    assert provider.orchestration.pods.stop_blocked_reason("etcd-2") == ""
     provider._state = StatefulSetState(read_set(template(command=["etcd"])), {})
-    assert not provider.manages_members() and not provider.registers_itself("etcd-2")
+    assert (
+        not provider.orchestration.replicas.manages_members()
+        and not provider.orchestration.replicas.registers_itself("etcd-2")
+    )
 
 
 @pytest.mark.parametrize(

@@ -38,15 +38,15 @@ class Recorder(Objects):
 @pytest.mark.parametrize(
     ("stopped", "plan"),
     [
-        pytest.param(1, lambda kube: kube.plan_start("etcd-2"), id="start"),
-        pytest.param(0, lambda kube: kube.plan_stop("etcd-2"), id="stop"),
-        pytest.param(0, lambda kube: kube.plan_restart("etcd-1"), id="restart"),
-        pytest.param(0, lambda kube: kube.plan_kill("etcd-1"), id="kill"),
-        pytest.param(SIZE, lambda kube: kube.plan_start_all(), id="start-all"),
-        pytest.param(0, lambda kube: kube.plan_stop_all(), id="stop-all"),
-        pytest.param(0, lambda kube: kube.plan_switch("etcd-1", IMAGE), id="switch"),
-        pytest.param(0, lambda kube: kube.plan_size(SIZE + 1), id="size"),
-        pytest.param(0, lambda kube: kube.plan_decommission("etcd-2"), id="decommission"),
+        pytest.param(1, lambda kube: kube.lifecycle.plan_start("etcd-2"), id="start"),
+        pytest.param(0, lambda kube: kube.lifecycle.plan_stop("etcd-2"), id="stop"),
+        pytest.param(0, lambda kube: kube.lifecycle.plan_restart("etcd-1"), id="restart"),
+        pytest.param(0, lambda kube: kube.lifecycle.plan_kill("etcd-1"), id="kill"),
+        pytest.param(SIZE, lambda kube: kube.orchestration.pods.plan_start_all(), id="start-all"),
+        pytest.param(0, lambda kube: kube.orchestration.pods.plan_stop_all(), id="stop-all"),
+        pytest.param(0, lambda kube: kube.lifecycle.plan_switch("etcd-1", IMAGE), id="switch"),
+        pytest.param(0, lambda kube: kube.orchestration.replicas.plan_size(SIZE + 1), id="size"),
+        pytest.param(0, lambda kube: kube.provisioning.plan_decommission("etcd-2"), id="decommission"),
     ],
 )
 def test_reviewed_requests_are_sent(
@@ -64,15 +64,15 @@ def test_reviewed_requests_are_sent(
 @pytest.mark.parametrize(
     "plan",
     [
-        lambda kube: kube.plan_start("etcd-2"),
-        lambda kube: kube.plan_stop("etcd-2"),
-        lambda kube: kube.plan_start_all(),
-        lambda kube: kube.plan_stop_all(),
-        lambda kube: kube.plan_upgrade("etcd-2", IMAGE),
-        lambda kube: kube.plan_halt("etcd-2"),
-        lambda kube: kube.plan_decommission("etcd-2"),
-        lambda kube: kube.plan_discard("etcd-2"),
-        lambda kube: kube.plan_replace_volume("etcd-2", {}),
+        lambda kube: kube.lifecycle.plan_start("etcd-2"),
+        lambda kube: kube.lifecycle.plan_stop("etcd-2"),
+        lambda kube: kube.orchestration.pods.plan_start_all(),
+        lambda kube: kube.orchestration.pods.plan_stop_all(),
+        lambda kube: kube.orchestration.pods.plan_upgrade("etcd-2", IMAGE),
+        lambda kube: kube.orchestration.pods.plan_halt("etcd-2"),
+        lambda kube: kube.provisioning.plan_decommission("etcd-2"),
+        lambda kube: kube.orchestration.replicas.plan_discard("etcd-2"),
+        lambda kube: kube.orchestration.replicas.plan_replace_volume("etcd-2", {}),
     ],
 )
 def test_requests_do_not_depend_on_which_nodes_are_stopped(offline: Any, plan: Planner) -> None:
@@ -114,14 +114,16 @@ def test_halt_does_not_trust_a_status_that_may_be_outdated(offline, monkeypatch,
 
     monkeypatch.setattr(halting, "attempts", attempts)
     monkeypatch.setattr(api, "patch", lambda _path, body, **_: [pod[key].update(body[key]) for key in body])
-    assert not provider.halt_doubt("etcd-1")
-    result = attempt(provider.plan_halt("etcd-1").perform)
-    assert result == ("halted etcd-1" if is_halted else Unknown(provider.halt_doubt("etcd-1")))
+    assert not provider.orchestration.pods.halt_doubt("etcd-1")
+    result = attempt(provider.orchestration.pods.plan_halt("etcd-1").perform)
+    assert result == (
+        "halted etcd-1" if is_halted else Unknown(provider.orchestration.pods.halt_doubt("etcd-1"))
+    )
     assert not left
     pod["status"]["containerStatuses"][0]["state"] = {"waiting": {"reason": "CrashLoopBackOff"}}
-    assert bool(provider.halt_doubt("etcd-1")) != is_halted
+    assert bool(provider.orchestration.pods.halt_doubt("etcd-1")) != is_halted
     pod["status"]["containerStatuses"][0]["restartCount"] = 99
-    assert bool(provider.halt_doubt("etcd-1")) == bool(machine)
+    assert bool(provider.orchestration.pods.halt_doubt("etcd-1")) == bool(machine)
 
 
 def test_confirmed_halt_does_not_count_after_the_image_was_restored_manually(offline, monkeypatch):
@@ -131,8 +133,8 @@ def test_confirmed_halt_does_not_count_after_the_image_was_restored_manually(off
     monkeypatch.setattr(halting, "attempts", lambda *_: range(3))
     monkeypatch.setattr(api, "patch", lambda _path, body, **_: [pod[key].update(body[key]) for key in body])
     pod["spec"], status["state"] = dict(original), REJECTED
-    assert provider.plan_halt("etcd-1").perform() == "halted etcd-1"
+    assert provider.orchestration.pods.plan_halt("etcd-1").perform() == "halted etcd-1"
 
     pod["spec"], status["state"] = dict(original), {"waiting": {"reason": "CrashLoopBackOff"}}
     with pytest.raises(ProviderError, match="has not confirmed"):
-        provider.plan_halt("etcd-1").perform()
+        provider.orchestration.pods.plan_halt("etcd-1").perform()
