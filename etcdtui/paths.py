@@ -165,36 +165,45 @@ def read_private(path: Path, limit: int = -1) -> bytes:
         return stream.read(limit)
 
 
-def replace_file(path: Path, text: str | bytes, *, mode: int = 0o600, durable: bool = True) -> None:
-    """Replace `path` atomically, so that readers see either the old or the new file, even after a crash.
+@contextlib.contextmanager
+def replacing(path: Path, *, durable: bool = True, prefix: str = "", suffix: str = "") -> Iterator[IO[bytes]]:
+    """Yield a new private file, which replaces `path` atomically if the context exits without an error.
+
+    Readers see either the old or the new file, even after a crash. Raises OSError.
 
     Args:
-        text: the content. A string is written as UTF-8.
         durable: fsync the file (but not its directory), so that the content survives a power failure.
-
-    Raises OSError if the file cannot be written. No temporary file is left behind.
+        prefix, suffix: of the temporary name, which only a killed process leaves behind.
     """
-    descriptor, name = tempfile.mkstemp(prefix=f".{path.name}.", dir=path.parent)
+    descriptor, name = tempfile.mkstemp(suffix, prefix or f".{path.name}.", path.parent)
     try:
-        with os.fdopen(descriptor, "wb") as stream:
-            stream.write(text.encode() if isinstance(text, str) else text)
+        # The opener gives the stream its name.
+        with open(name, "wb", opener=lambda *_: descriptor) as stream:
+            yield stream
             stream.flush()
-            if mode != 0o600:
-                # mkstemp already uses 0600, and some network shares reject any chmod.
-                os.fchmod(stream.fileno(), mode)
             if durable:
-                os.fsync(stream.fileno())
-        Path(name).replace(path)
+                os.fsync(descriptor)
+            # Rename before closing, because the caller may hold a lock on the file.
+            Path(name).replace(path)
     except BaseException:
         Path(name).unlink(missing_ok=True)
         raise
 
 
-def save_record(path: Path, text: str, *, durable: bool = False) -> None:
-    """Replace a state file that etcdtui can work without, and create its directory. Ignores disk errors."""
+def replace_file(path: Path, text: str | bytes, *, mode: int = 0o600, durable: bool = True) -> None:
+    """Write a whole file through `replacing`. A string is written as UTF-8. Raises OSError."""
+    with replacing(path, durable=durable) as stream:
+        stream.write(text.encode() if isinstance(text, str) else text)
+        if mode != 0o600:
+            # The file already has 0600, and some network shares reject any chmod.
+            os.fchmod(stream.fileno(), mode)
+
+
+def save_record(path: Path, text: str) -> None:
+    """Replace a text file that etcdtui can work without, and create its directory. Ignores disk errors."""
     with suppress(OSError):
         path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-        replace_file(path, text, durable=durable)
+        replace_file(path, text, durable=False)
 
 
 def save_crash(error: BaseException) -> str:

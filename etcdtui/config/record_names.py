@@ -1,46 +1,31 @@
 """Keeps the state files of clusters apart that share a profile name or a cluster ID.
 
-The first cluster uses the plain name, and so inherits the files of earlier versions. Others get ``2~NAME``
-and so on. A file in ``clusters/`` lists the routes over which the clusters of each name were seen.
+The first cluster uses the plain name. Others get ``2~NAME`` and so on. A file in ``clusters/`` lists the
+routes over which the clusters of each name were seen.
 """
 
 import contextlib
-import fcntl
-import json
 import os
 from collections.abc import Iterator
-from dataclasses import asdict
+from copy import replace
 from pathlib import Path
-from typing import Any, NamedTuple
 
 from etcdtui import paths
-from etcdtui.config.reunion import merge_files
-from etcdtui.config.state_file import read_record
+from etcdtui.config.record_names_migration import reunite
+from etcdtui.config.routes import Route, Routes, numbered
+from etcdtui.config.state_file import IfUnreadable, StateFile
 from etcdtui.debug_log import suppress
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.identity import Identity, Process, Relation, share_address, share_site
-from etcdtui.model.location import Location
+from etcdtui.model.identity import Identity, share_address, share_site
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
-from etcdtui.polling import attempts
+from etcdtui.polling import open_locked
 
-FORMAT = 1
 SPLIT_EVENT = "identity"
 """The kind of the event with the text of `take_announcement`."""
 _LOCK_TIMEOUT = 0.5
 _MAX_ROUTES = 20
 """For each cluster. A tunnel may have a new port every time."""
-
-
-class _Route(NamedTuple):
-    """A cluster as it was last seen under one name and address."""
-
-    number: int
-    cluster: Identity
-    news: str = ""
-    """The evidence for a split that has not been announced yet."""
-    is_checked: bool = True
-    """False if an earlier version chose the number, which took a new address for a new cluster."""
 
 
 def record_name(shared: str, state: ClusterState | None) -> str:
@@ -52,14 +37,14 @@ def record_name(shared: str, state: ClusterState | None) -> str:
     if state is None or not state.location:
         return shared
 
-    with _locked(_file(shared).parent):
+    with _locked(_file(shared).path.parent):
         if isinstance(stored := _read(shared), Unknown):
             return shared
-        routes = _reunite(shared, stored)
+        routes = reunite(shared, stored)
         number = _enter(routes, Identity.of(state))
         if routes != stored:
-            _write(shared, routes)
-    return _numbered(shared, number)
+            _file(shared).save(Routes(routes))
+    return numbered(shared, number)
 
 
 def take_announcement(name: str) -> str:
@@ -67,11 +52,11 @@ def take_announcement(name: str) -> str:
     if not is_shared(name):
         return ""
 
-    with _locked(_file(name).parent):
+    with _locked(_file(name).path.parent):
         routes = _read(name)
         if isinstance(routes, Unknown) or not (news := [route.news for route in routes if route.news]):
             return ""
-        _write(name, [route._replace(news="") for route in routes])
+        _file(name).save(Routes([replace(route, news="") for route in routes]))
         if _read(name) == routes:
             # The disk is full or read-only, so the message would never end.
             return ""
@@ -95,11 +80,7 @@ def unreadable_owners(shared: str) -> Unknown | None:
     return routes if isinstance(routes := _read(shared), Unknown) else None
 
 
-def _numbered(shared: str, number: int) -> str:
-    return shared if number == 1 else f"{number}~{shared}"
-
-
-def _enter(routes: list[_Route], cluster: Identity) -> int:
+def _enter(routes: list[Route], cluster: Identity) -> int:
     """Add or update the route of a cluster, and return the cluster's number."""
     chosen = _choose(routes, cluster)
     same = [at for at, route in enumerate(routes) if route.number == chosen.number]
@@ -113,7 +94,7 @@ def _enter(routes: list[_Route], cluster: Identity) -> int:
             known.location.updated(cluster.location),
             processes=cluster.processes or known.processes,
         )
-        routes[at] = routes[at]._replace(cluster=cluster)
+        routes[at] = Route.of(chosen.number, cluster, routes[at].news, is_checked=routes[at].is_checked)
     elif same and not (cluster.cluster_id or cluster.location.sites):
         # Nothing has answered on this route yet, so the number is a guess.
         return chosen.number
@@ -133,7 +114,7 @@ def _is_same_route(one: Identity, other: Identity) -> bool:
     return one.name == other.name and share_address(one.location, other.location)
 
 
-def _choose(routes: list[_Route], cluster: Identity) -> _Route:
+def _choose(routes: list[Route], cluster: Identity) -> Route:
     """Return a route with the number of the known cluster that fits best, or with a new number."""
     ranks = {}
     evidence = ""
@@ -158,77 +139,29 @@ def _choose(routes: list[_Route], cluster: Identity) -> _Route:
             ranks[number] = rank
 
     if ranks:
-        return _Route(max(ranks, key=ranks.__getitem__), cluster)
-    return _Route(_free_number(routes), cluster, evidence)
+        return Route.of(max(ranks, key=ranks.__getitem__), cluster)
+    return Route.of(_free_number(routes), cluster, evidence)
 
 
-def _free_number(routes: list[_Route]) -> int:
+def _free_number(routes: list[Route]) -> int:
     return max((route.number for route in routes), default=0) + 1
 
 
-def _split_twins(routes: list[_Route], changed: int) -> None:
+def _split_twins(routes: list[Route], changed: int) -> None:
     """If two routes of a cluster prove to lead to two clusters, give the later route a new number."""
     for at, route in enumerate(routes):
         if route.number == routes[changed].number and route.cluster.ran_beside(routes[changed].cluster):
             later = max(at, changed)
-            routes[later] = _Route(_free_number(routes), routes[later].cluster, "both ran at the same time")
+            routes[later] = Route.of(_free_number(routes), routes[later].cluster, "both ran at the same time")
 
 
-def _reunite(shared: str, stored: list[_Route]) -> list[_Route]:
-    """Merge the clusters that an earlier version has split without evidence."""
-    routes = [route._replace(is_checked=True) for route in stored]
-    for number in sorted({route.number for route in stored if not route.is_checked}):
-        ours = [route.cluster for route in routes if route.number == number]
-        for lower in sorted({route.number for route in routes if route.number < number}):
-            theirs = [route.cluster for route in routes if route.number == lower]
-            relations = {one.relation(other) for one in ours for other in theirs}
-            if Relation.SAME not in relations or Relation.OTHER in relations:
-                continue
-
-            try:
-                is_merged = merge_files(_numbered(shared, number), _numbered(shared, lower))
-            except OSError:
-                # The next call tries again.
-                routes = [one._replace(is_checked=False) if one.number == number else one for one in routes]
-                break
-            if is_merged:
-                routes = [one._replace(number=lower) if one.number == number else one for one in routes]
-                break
-    return routes
+def _read(shared: str) -> list[Route] | Unknown:
+    stored = _file(shared).read() or Routes([])
+    return stored if isinstance(stored, Unknown) else stored.clusters
 
 
-def _read(shared: str) -> list[_Route] | Unknown:
-    return read_record(_file(shared), lambda data: list(map(_parse, data["clusters"])), list[_Route]())
-
-
-def _parse(entry: Any) -> _Route:
-    processes = tuple(
-        Process(str(member), float(started), float(seen))
-        for member, started, seen in entry.get("processes", ())
-    )
-    location = Location.from_json(entry)
-    cluster = Identity(str(entry["name"]), str(entry.get("cluster_id", "")), location, processes=processes)
-    return _Route(int(entry["number"]), cluster, str(entry.get("news", "")), bool(entry.get("is_checked")))
-
-
-def _write(shared: str, routes: list[_Route]) -> None:
-    entries = [
-        {
-            "number": route.number,
-            "name": route.cluster.name,
-            "cluster_id": route.cluster.cluster_id,
-            **asdict(route.cluster.location),
-            "processes": route.cluster.processes,
-            "news": route.news,
-            "is_checked": route.is_checked,
-        }
-        for route in routes
-    ]
-    paths.save_record(_file(shared), json.dumps({"format": FORMAT, "clusters": entries}))
-
-
-def _file(shared: str) -> Path:
-    return paths.of_profile("clusters", shared, ".json")
+def _file(shared: str) -> StateFile[Routes]:
+    return StateFile(paths.of_profile("clusters", shared, ".json"), Routes, IfUnreadable.KEPT)
 
 
 @contextlib.contextmanager
@@ -237,11 +170,6 @@ def _locked(directory: Path) -> Iterator[None]:
     with contextlib.ExitStack() as stack:
         with suppress(OSError):
             directory.mkdir(parents=True, exist_ok=True, mode=0o700)
-            descriptor = os.open(directory, os.O_RDONLY)
-            stack.callback(os.close, descriptor)
             # A suspended console must not block the others.
-            for _ in attempts(_LOCK_TIMEOUT, 0.005):
-                with contextlib.suppress(BlockingIOError):
-                    fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
-                    break
+            stack.callback(os.close, open_locked(directory, _LOCK_TIMEOUT))
         yield

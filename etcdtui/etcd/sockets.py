@@ -3,7 +3,6 @@
 Loopback ports would be open to all users of the machine, which may be a shared jump host.
 """
 
-import fcntl
 import itertools
 import os
 import selectors
@@ -20,6 +19,7 @@ from typing import Any
 from weakref import WeakKeyDictionary
 
 from etcdtui.debug_log import suppress
+from etcdtui.polling import open_locked
 from etcdtui.tasks import Tasks
 
 PREFIX = "etcdtui-"
@@ -66,13 +66,7 @@ def make_directory(*, is_for_others: bool = False) -> Path:
 
 def _locked(directory: Path) -> int:
     """Open and lock a directory. Raises BlockingIOError if another process holds the lock."""
-    opened = os.open(directory, os.O_RDONLY | os.O_DIRECTORY | os.O_NOFOLLOW)
-    try:
-        fcntl.flock(opened, fcntl.LOCK_EX | fcntl.LOCK_NB)
-    except BlockingIOError:
-        os.close(opened)
-        raise
-    return opened
+    return open_locked(directory, 0, os.O_RDONLY | os.O_DIRECTORY | os.O_NOFOLLOW)
 
 
 def delete_directory(directory: Path) -> None:

@@ -1,6 +1,6 @@
 """Format versions of the small JSON records and the Kubernetes annotations that etcdtui stores.
 
-Data without a number has format 1. Some records omit the 1, because older releases reject unknown keys.
+Data without a number has format 1.
 """
 
 from collections.abc import Mapping
@@ -11,17 +11,17 @@ from etcdtui.errors import ProviderError
 FORMAT_ANNOTATION = "etcdtui/format"
 
 
-def newer(record: Mapping[str, object]) -> str:
-    """Return an error message if a record has a format newer than 1, otherwise an empty string."""
+def newer(record: Mapping[str, object], known: int = 1) -> str:
+    """Return an error message if a record's format is newer than `known`, otherwise an empty string."""
     number = record.get("format")
-    if not isinstance(number, int) or number <= 1:
+    if not isinstance(number, int) or number <= known:
         return ""
-    return f"written by a newer etcdtui (format {number}, this one reads up to 1)"
+    return f"written by a newer etcdtui (format {number}, this one reads up to {known})"
 
 
-def require_known_format(record: Mapping[str, object], source: object) -> None:
+def require_known_format(record: Mapping[str, object], source: object, known: int = 1) -> None:
     """Raise ProviderError if the record that was read from `source` has a newer format."""
-    if why := newer(record):
+    if why := newer(record, known):
         raise ProviderError(f"{source}: {why}", "upgrade etcdtui")
 
 

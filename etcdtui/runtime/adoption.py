@@ -4,6 +4,7 @@ State files are copied, because a timer may still use the old arguments. Snapsho
 they are, because plans and scripts have their paths. The profile finds them through ``former_names``.
 """
 
+import glob
 import os
 import re
 from collections.abc import Iterator
@@ -12,11 +13,12 @@ from pathlib import Path
 from typing import Any
 
 from etcdtui import paths
-from etcdtui.config import reunion, writer
+from etcdtui.config import writer
 from etcdtui.config.draft import without_empty
 from etcdtui.config.profiles import DEMO, NAME, NAME_HAS, Config, EndpointsProfile, Profile, TlsPaths
 from etcdtui.config.record_names import record_name
 from etcdtui.config.remote import KubeProfile, SshProfile
+from etcdtui.config.reunion import copy_state, newer_record
 from etcdtui.debug_log import suppress
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterState
@@ -26,6 +28,9 @@ from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.shared.backups.snapshots import SnapshotError, directory_for
 from etcdtui.ops.shared.backups.store import SnapshotStore
 from etcdtui.providers.base import Provider
+from etcdtui.runtime.diagnosis.earlier_traffic import samples_file
+from etcdtui.runtime.diagnosis.held_before import held_file, with_more_data
+from etcdtui.runtime.monitoring.defrag_schedule import schedule_file
 from etcdtui.user_files import user_path
 
 
@@ -55,14 +60,30 @@ class Adoption:
 
         warnings = []
         for subject, copy, source, target in (
-            ("history", reunion.copy_files, record_name(old.name, old), record_name(name, new)),
-            ("remembered processes", reunion.copy_host_files, old.name, name),
+            ("history", _copy_records, record_name(old.name, old), record_name(name, new)),
+            ("remembered processes", _copy_host_files, old.name, name),
         ):
             try:
                 copy(source, target)
             except OSError as error:
                 warnings.append(sanitize(f"cannot copy the {subject} to the profile: {error}"))
         return backup, warnings
+
+
+def _copy_records(source: str, target: str) -> None:
+    copy_state(
+        source, target, {held_file: with_more_data, samples_file: newer_record, schedule_file: newer_record}
+    )
+
+
+def _copy_host_files(source: str, target: str) -> None:
+    """Copy the last processes and the hints of a profile's hosts. Raises OSError."""
+    for directory, pattern in (("processes", ".*.json"), ("hints", ".json")):
+        prefix = paths.of_profile(directory, source, "")
+        for file in prefix.parent.glob(glob.escape(prefix.name) + pattern):
+            copy = paths.of_profile(directory, target, file.name.removeprefix(prefix.name))
+            if not copy.exists() or copy.stat().st_mtime < file.stat().st_mtime:
+                paths.replace_file(copy, paths.read_private(file))
 
 
 def check_name(name: str) -> None:

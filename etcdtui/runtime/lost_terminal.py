@@ -2,17 +2,19 @@
 
 import contextlib
 import errno
-import json
 import os
 import select
 import threading
 import time
 from collections.abc import Iterator, Sequence
+from copy import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple
+from typing import TYPE_CHECKING, ClassVar
+
+from msgspec import Struct
 
 from etcdtui import paths
-from etcdtui.config.state_file import read_record
+from etcdtui.config.state_file import IfUnreadable, StateFile
 from etcdtui.debug_log import suppress
 from etcdtui.model.redaction import without_secrets
 from etcdtui.model.text import sanitize
@@ -21,7 +23,7 @@ if TYPE_CHECKING:
     from etcdtui.ops.engine.plan import Result
 
 
-class MissedResult(NamedTuple):
+class MissedResult(Struct, frozen=True):
     """The summary of a plan that has ended without a terminal."""
 
     cluster: str
@@ -118,11 +120,13 @@ def take_missed(cluster: str) -> list[MissedResult]:
     """Return a cluster's stored results, oldest first, and delete them. Their texts are safe to print."""
     results = []
     with suppress(OSError):
-        for file in _directory().glob("*.json"):
-            result = read_record(file, _parse, None)
-            if isinstance(result, MissedResult) and result.cluster == cluster:
-                results.append(result)
-                file.unlink(missing_ok=True)
+        for path in _directory().glob("*.json"):
+            result = _file(path).load()
+            if result is not None and result.cluster == cluster:
+                title, outcome, ended_at = map(sanitize, (result.title, result.outcome, result.ended_at))
+                lines = tuple(map(sanitize, result.lines))
+                results.append(MissedResult(cluster, title, outcome, ended_at, lines))
+                path.unlink(missing_ok=True)
     return sorted(results, key=lambda result: result.ended_at)
 
 
@@ -130,15 +134,11 @@ def _directory() -> Path:
     return paths.state_dir() / "results"
 
 
+def _file(path: Path) -> StateFile[MissedResult]:
+    return StateFile(path, MissedResult, IfUnreadable.IGNORED, is_durable=True)
+
+
 def _store(plan_id: str, result: MissedResult) -> None:
-    record = {"format": 1, **result._asdict(), "lines": [without_secrets(line) for line in result.lines]}
-    # The audit log has the outcome too.
-    with suppress(OSError):
-        _directory().mkdir(mode=0o700, parents=True, exist_ok=True)
-        paths.replace_file(_directory() / f"{plan_id}.json", json.dumps(record))
-
-
-def _parse(data: Any) -> MissedResult | None:
-    title, outcome, ended_at = (sanitize(str(data[key])) for key in ("title", "outcome", "ended_at"))
-    lines = tuple(sanitize(str(line)) for line in data["lines"])
-    return MissedResult(data["cluster"], title, outcome, ended_at, lines)
+    """Disk errors are ignored, because the audit log has the outcome too."""
+    public = replace(result, lines=tuple(map(without_secrets, result.lines)))
+    _file(_directory() / f"{plan_id}.json").save(public)

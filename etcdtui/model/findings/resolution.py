@@ -1,8 +1,7 @@
 """Decides which findings are alerts, and whether a problem is seen to be gone or only out of sight."""
 
 from collections.abc import Sequence
-from dataclasses import replace
-from typing import NamedTuple
+from dataclasses import dataclass, replace
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, State
 from etcdtui.model.findings import findings
@@ -65,7 +64,8 @@ def missing_voters(state: ClusterState) -> list[Finding]:
     return missing
 
 
-class Sighting(NamedTuple):
+@dataclass(frozen=True, slots=True)
+class Sighting:
     """The last observation of a problem."""
 
     check: str
@@ -85,7 +85,7 @@ class Sighting(NamedTuple):
 
     @classmethod
     def of_key(cls, key: str) -> Sighting:
-        """Migrate an alert of a release that stored only its key."""
+        """Return what the key of an alert tells, for example if the record with its sighting was lost."""
         check, _, row = key.rpartition(" ")
         is_only_check = not check or any(rule.name == key for rule in RULES)
         if is_only_check:

@@ -2,7 +2,7 @@
 
 import contextlib
 import datetime
-import fcntl
+import math
 import os
 import stat
 from collections.abc import Callable, Iterator
@@ -13,6 +13,7 @@ from cryptography import x509
 from etcdtui.errors import ProviderError, file_errors, os_errors
 from etcdtui.etcd.access import ClientTls
 from etcdtui.paths import replace_file
+from etcdtui.polling import open_locked
 from etcdtui.providers.certs.issue import Names, Pair, common_name, general_names, issue, make_ca, utc_now
 from etcdtui.providers.certs.parse import describe, extension, load, public_key_of, public_pem, trust_anchor
 
@@ -86,9 +87,8 @@ class PkiStore:
             self.directory.mkdir(parents=True, exist_ok=True, mode=0o700)
             if stat.S_IMODE(self.directory.stat().st_mode) & 0o077:
                 self.directory.chmod(0o700)
-            descriptor = os.open(self.directory, os.O_RDONLY)
+            descriptor = open_locked(self.directory, math.inf)
         try:
-            fcntl.flock(descriptor, fcntl.LOCK_EX)
             yield
         finally:
             os.close(descriptor)

@@ -12,7 +12,7 @@ from etcdtui.errors import ProviderError, os_errors
 from etcdtui.model.state.membership import initial_cluster_flag
 from etcdtui.model.untrusted import read_json
 from etcdtui.paths import read_private, replace_file
-from etcdtui.polling import acquire_flock
+from etcdtui.polling import open_locked
 
 LOCK_FILE = ".lock"
 """Held while nodes are started or stopped, or ``cluster.json`` is written."""
@@ -70,11 +70,12 @@ def locked(directory: Path, timeout: float) -> Iterator[int]:
     writable.
     """
     with os_errors(ProviderError, f"{directory}: cannot be written"):
-        descriptor = os.open(directory / LOCK_FILE, os.O_RDWR | os.O_CREAT, 0o600)
-    try:
-        if not acquire_flock(descriptor, timeout):
+        try:
+            descriptor = open_locked(directory / LOCK_FILE, timeout, os.O_RDWR | os.O_CREAT)
+        except BlockingIOError:
             text = f"{directory}: another etcdtui is starting or stopping this cluster"
-            raise ProviderError(text, "try again in a moment")
+            raise ProviderError(text, "try again in a moment") from None
+    try:
         yield descriptor
     finally:
         # This releases the lock.
@@ -174,16 +175,9 @@ def bootstrap_spec(name: str, token: str, ports: list[int], options: tuple[str, 
 def save_spec(directory: Path, spec: ClusterSpec) -> None:
     """Write ``cluster.json``. The caller must hold the directory lock.
 
-    Empty fields are omitted, so that an older etcdtui can read the file as long as no newer field is in use.
-
     Raises ProviderError if the file cannot be written.
     """
-    raw = {"format": FORMAT, **asdict(spec)}
-    raw["nodes"] = [
-        {key: value for key, value in node.items() if value != "" or key == "initial_cluster"}
-        for node in raw["nodes"]
-    ]
-    write_json(directory / CLUSTER_FILE, raw, durable=True)
+    write_json(directory / CLUSTER_FILE, {"format": FORMAT, **asdict(spec)}, durable=True)
 
 
 class SpecFile:

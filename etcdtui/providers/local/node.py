@@ -407,7 +407,7 @@ class LocalNode:
             )
 
     def _write(self, run: Run) -> None:
-        write_json(self.run_file, asdict(run))
+        write_json(self.run_file, {"format": 1, **asdict(run)})
 
 
 def _live_state(process: psutil.Process) -> tuple[RunState, str]:

@@ -5,16 +5,21 @@ import os
 from pathlib import Path
 from typing import NamedTuple
 
+from filelock import FileLock, Timeout
+
 from etcdtui.errors import NodesLocked, ProviderError, os_errors
-from etcdtui.polling import acquire_flock
+from etcdtui.imports import resolve_lazy_imports
 
 LOCK_FILE = ".plan-lock"
 """Name of the file that is locked while a plan runs."""
 _LOCK_TIMEOUT = 0.1
+"""`who_locked` also takes the lock briefly."""
+
+resolve_lazy_imports("filelock")
 
 
 class LocalNodeLock:
-    """The node lock, held by this process. The kernel releases it when the process exits.
+    """The node lock, held by this object. The kernel releases it when the process exits.
 
     Args:
         holder: one-line description of the holder, written to the file for other consoles to show.
@@ -23,42 +28,43 @@ class LocalNodeLock:
     """
 
     def __init__(self, directory: Path, holder: str) -> None:
-        self._descriptor: int | None = _open(directory)
-        # Wait, because `who_locked` also takes the lock briefly.
-        if not acquire_flock(self._descriptor, _LOCK_TIMEOUT):
-            current_holder = os.pread(self._descriptor, 4096, 0).decode(errors="replace")
-            self.release()
-            raise NodesLocked(current_holder, forcible=False)
-        os.ftruncate(self._descriptor, 0)
-        os.pwrite(self._descriptor, holder.encode(), 0)
+        def write_holder(descriptor: int) -> None:
+            os.ftruncate(descriptor, 0)
+            os.pwrite(descriptor, holder.encode(), 0)
+
+        file = directory / LOCK_FILE
+        self._lock = FileLock(file, _LOCK_TIMEOUT, 0o600, thread_local=False, on_acquired=write_holder)
+        with os_errors(ProviderError, f"{directory}: cannot be locked"):
+            # filelock would create a directory that was deleted.
+            directory.stat()
+            try:
+                self._lock.acquire()
+            except Timeout:
+                raise _holder_of(file) from None
 
     def lost(self) -> bool:
-        return self._descriptor is None
+        return not self._lock.is_locked
 
     def release(self) -> None:
-        descriptor = self._descriptor
-        self._descriptor = None
-        if descriptor is not None:
-            os.close(descriptor)
+        self._lock.release()
 
 
 def who_locked(directory: Path) -> NodesLocked | None:
     """Return the holder of the node lock, or None if it is not locked. Raises ProviderError."""
-    if not (directory / LOCK_FILE).exists():
+    file = directory / LOCK_FILE
+    if not file.exists():
         return None
-    descriptor = _open(directory)
-    try:
-        fcntl.flock(descriptor, fcntl.LOCK_SH | fcntl.LOCK_NB)
-    except BlockingIOError:
-        return NodesLocked(os.pread(descriptor, 4096, 0).decode(errors="replace"), forcible=False)
-    finally:
-        os.close(descriptor)
+    with os_errors(ProviderError, f"{directory}: cannot be locked"), file.open("rb") as stream:
+        try:
+            fcntl.flock(stream, fcntl.LOCK_SH | fcntl.LOCK_NB)
+        except BlockingIOError:
+            return _holder_of(file)
     return None
 
 
-def _open(directory: Path) -> int:
-    with os_errors(ProviderError, f"{directory}: cannot be locked"):
-        return os.open(directory / LOCK_FILE, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
+def _holder_of(file: Path) -> NodesLocked:
+    with file.open("rb") as stream:
+        return NodesLocked(stream.read(4096).decode(errors="replace"), forcible=False)
 
 
 class LocalLocking(NamedTuple):

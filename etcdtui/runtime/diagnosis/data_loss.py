@@ -16,7 +16,6 @@ from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, Route, Ru
 from etcdtui.model.unknown import Unknown, split
 from etcdtui.providers.base import UNATTENDED, Provider
 from etcdtui.runtime.diagnosis import held_before
-from etcdtui.runtime.diagnosis.held_before import HeldBefore
 from etcdtui.runtime.diagnosis.only_copy import Evidence, voting_rows
 from etcdtui.runtime.polling.unfinished import OperationWatcher
 from etcdtui.runtime.worker import Worker
@@ -304,11 +303,11 @@ def _store(evidence: Evidence, loss: DataLoss | None) -> None:
         keepers = {loss.keeper: loss.revision} if loss.is_verified else evidence.likely_keepers()
         leadership = (now.raft_term, now.leader) if loss.current else ()
         revisions = before.revisions or {0: loss.revision}
-        lost = before._replace(
-            revisions=revisions, lost_at=loss.since, leadership=leadership, keepers=keepers
+        lost = replace(
+            before, revisions=revisions, lost_at=loss.since, leadership=leadership, keepers=keepers
         )
         held_before.save(state, lost)
         return
     if before.lost_at or now.revision < before.revision(state):
-        before = HeldBefore()
-    held_before.advance(state, before._replace(first_write=evidence.first_write))
+        before = held_before.NOTHING_HELD
+    held_before.advance(state, replace(before, first_write=evidence.first_write))

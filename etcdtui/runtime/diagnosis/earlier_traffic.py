@@ -6,11 +6,9 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import NamedTuple
 
-import msgspec
-
 from etcdtui import paths
 from etcdtui.config.record_names import record_name
-from etcdtui.config.state_file import read_record
+from etcdtui.config.state_file import IfUnreadable, StateFile
 from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.etcd.own_errors import with_own_errors
@@ -18,7 +16,6 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings.requests import SLOW_RETRY, needs_longer_watch
 from etcdtui.model.monitoring.measures import RATE_WINDOW, TREND_WINDOW, Measures
 from etcdtui.model.monitoring.traffic import Traffic
-from etcdtui.model.unknown import Unknown
 from etcdtui.runtime.monitoring.history import History, history_file
 from etcdtui.runtime.open_cluster import OpenCluster
 
@@ -30,6 +27,10 @@ class _Sample(NamedTuple):
     started: float | None
     wall_time: float
     total: Traffic
+
+
+def samples_file(name: str) -> StateFile[list[_Sample]]:
+    return StateFile(paths.of_profile("requests", name, ".json"), list[_Sample], IfUnreadable.IGNORED)
 
 
 def watch_refusals(session: OpenCluster) -> None:
@@ -52,13 +53,11 @@ def with_earlier_traffic(state: ClusterState, profile: str, *, stores: bool = Tr
     if not (current := list(_samples(state))):
         return state
     name = record_name(profile, state)
-    file = paths.of_profile("requests", name, ".json")
-    stored = read_record(file, lambda data: msgspec.convert(data, list[_Sample]), list[_Sample]())
-    earlier = [] if isinstance(stored, Unknown) else stored
+    earlier = samples_file(name).load() or []
     samples = [*_recorded(name, state.wall_time), *earlier]
     if stores:
         retained = [sample for latest in current for sample in _retained(earlier, latest)]
-        paths.save_record(file, msgspec.json.encode(retained).decode())
+        samples_file(name).save(retained)
 
     def extend(url: str, measures: Measures) -> Measures:
         now = state.wall_time - (state.taken_at - measures.at)

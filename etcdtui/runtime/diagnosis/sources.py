@@ -1,6 +1,5 @@
 """The sources of facts beyond a poll: logs, data directories, member lists, earlier revisions."""
 
-import json
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from concurrent import futures
@@ -11,7 +10,7 @@ from typing import NamedTuple
 
 from etcdtui import paths
 from etcdtui.config.record_names import record_name
-from etcdtui.config.state_file import read_record
+from etcdtui.config.state_file import IfUnreadable, StateFile
 from etcdtui.debug_log import suppress
 from etcdtui.errors import DeadlineExceeded, EtcdtuiError, ProviderError, UsageError
 from etcdtui.model.clues.ranking import clues_of
@@ -50,7 +49,7 @@ from etcdtui.runtime.diagnosis.lockout import explain_server, find_lockout
 from etcdtui.runtime.diagnosis.logs import last_hour, read_log
 from etcdtui.runtime.diagnosis.newer_data import find_newer_data
 from etcdtui.runtime.monitoring.alerts import failed_deliveries
-from etcdtui.runtime.monitoring.backups import read_state
+from etcdtui.runtime.monitoring.backups import state_file
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.runtime.polling.reader import SESSION_CLOSED
 from etcdtui.runtime.polling.readings import is_proxy_list
@@ -344,27 +343,28 @@ def _earlier_revision(_: OpenCluster, state: ClusterState) -> Iterable[Finding]:
     status = leader.reading.answer if leader is not None else None
     if status is None or state.cluster_id is None:
         return
-    file = paths.of_profile("revisions", record_name(f"{state.cluster_id:x}", state), ".json")
+    path = paths.of_profile("revisions", record_name(f"{state.cluster_id:x}", state), ".json")
+    file = StateFile(path, tuple[int, int, float], IfUnreadable.KEPT)
 
-    def compare(record: tuple[int, int, float]) -> list[Finding]:
-        revision, index, when = record
-        return list(data_loss.restored_data(status, revision, index, state.wall_time - when))
-
-    if isinstance(restored := read_record(file, compare, list[Finding]()), Unknown):
-        restored = [not_checked("restored data", restored.reason)]
-    if restored:
-        yield from restored
+    stored = file.read()
+    if isinstance(stored, Unknown):
+        yield not_checked("restored data", stored.reason)
         return
-    paths.save_record(file, json.dumps([status.revision, status.raft_index, state.wall_time]))
+    if stored is not None:
+        revision, index, when = stored
+        if restored := list(data_loss.restored_data(status, revision, index, state.wall_time - when)):
+            yield from restored
+            return
+    file.save((status.revision, status.raft_index, state.wall_time))
 
 
 def _records(session: OpenCluster, state: ClusterState) -> Iterable[Finding]:
     """Report the unreadable records that other checks depend on."""
     yield from (not_checked("lost data", problem) for problem in held_before.unreadable(state))
-    if (every := session.snapshots.every) and isinstance(
-        stored := read_state(record_name(session.profile, state), every), Unknown
-    ):
-        yield not_checked("backups", stored.reason)
+    if session.snapshots.every:
+        stored = state_file(record_name(session.profile, state)).read()
+        if isinstance(stored, Unknown):
+            yield not_checked("backups", stored.reason)
 
 
 def _alert_deliveries(session: OpenCluster, state: ClusterState) -> Iterable[Finding]:

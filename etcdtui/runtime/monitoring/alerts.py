@@ -18,7 +18,7 @@ from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize
 from etcdtui.model.verdict import judge
 from etcdtui.runtime.monitoring.alert_targets import targets_of
-from etcdtui.runtime.monitoring.delivery_record import DeliveryRecord, record_file
+from etcdtui.runtime.monitoring.delivery_record import DeliveryRecord, record_file, unreadable
 from etcdtui.runtime.monitoring.outbox import Outbox, Outboxes
 from etcdtui.runtime.open_cluster import OpenCluster
 
@@ -54,8 +54,8 @@ class Alerts:
         self._file = record_file(record_name(self._session.profile, state))
         stored = DeliveryRecord.read(self._file)
         self._sightings = stored.sightings
-        if stored.problem:
-            self._note(Severity.WARNING, stored.problem)
+        if problem := unreadable(self._file):
+            self._note(Severity.WARNING, problem)
 
         outboxes = self._outboxes = Outboxes(self._settings, self._session.profile, self._file, self._note)
         # Starting from the record, a restarted process reports findings that were resolved meanwhile.
@@ -168,9 +168,10 @@ def _describe(finding: Finding, state: ClusterState) -> str:
 
 def failed_deliveries(profile: str, settings: OnFinding) -> tuple[str, ...]:
     """Return one line for each configured target whose last delivery failed. Raises StoreError."""
-    record = DeliveryRecord.read(record_file(profile))
-    if record.problem and _configured(settings):
-        raise StoreError(record.problem)
+    file = record_file(profile)
+    if _configured(settings) and (problem := unreadable(file)):
+        raise StoreError(problem)
+    record = DeliveryRecord.read(file)
     return tuple(
         f"on_finding.{name}: {sanitize(error, 300)}"
         for name, (failed_at, error) in sorted(record.failures.items())

@@ -1,17 +1,16 @@
 """Saves the scheduled snapshots of a profile, and tracks the age of the last snapshot."""
 
-import json
 import math
 import time
 from collections.abc import Callable
 from concurrent.futures import wait
-from pathlib import Path
-from typing import Any
+
+from msgspec import Struct
 
 from etcdtui import paths
 from etcdtui.config.profiles import Snapshots
 from etcdtui.config.record_names import record_name
-from etcdtui.config.state_file import read_record
+from etcdtui.config.state_file import IfUnreadable, StateFile
 from etcdtui.debug_log import log_error, suppress
 from etcdtui.errors import EtcdtuiError, GuardRefused
 from etcdtui.model.cluster import BackupState, ClusterState
@@ -37,34 +36,31 @@ _STARTUP_INTERVAL = 1.0
 _CHECK_INTERVAL = 30.0
 _RETRY_INTERVALS = (5.0, 30.0, 120.0, 300.0)
 """Seconds until a failed snapshot is retried; the last one repeats. Often a member was just restarting."""
-_STATE_FORMAT = 1
 
 
-def state_file(profile: str) -> Path:
+class _Record(Struct, frozen=True):
+    saved_at: float | None
+    trouble: str
+    missing_since: float | None = None
+
+
+def state_file(profile: str) -> StateFile[_Record]:
     """Return the file in which the recorder stores the time of the last snapshot and the last error."""
-    return paths.of_profile("snapshots", profile, ".json")
-
-
-def read_state(profile: str, every: float) -> BackupState | Unknown | None:
-    """Return the content of `state_file`; None if it is missing."""
-
-    def parse(data: Any) -> BackupState:
-        saved_at = data["saved_at"]
-        if saved_at is not None and saved_at > time.time() + 60:
-            # The clock was ahead when the file was written.
-            saved_at = None
-        missing_since = data.get("missing_since")
-        if missing_since is not None:
-            missing_since = float(missing_since)
-        return BackupState(every, saved_at, sanitize(str(data["trouble"]), 300), missing_since)
-
-    return read_record(state_file(profile), parse, None)
+    path = paths.of_profile("snapshots", profile, ".json")
+    return StateFile(path, _Record, IfUnreadable.REPLACED, is_durable=True)
 
 
 def last_state(profile: str, every: float) -> BackupState | None:
     """Return the state for `ClusterState.backups`, where None means unknown."""
-    state = read_state(profile, every)
-    return None if isinstance(state, Unknown) else state
+    stored = state_file(profile).load()
+    if stored is None:
+        return None
+
+    saved_at = stored.saved_at
+    if saved_at is not None and saved_at > time.time() + 60:
+        # The clock was ahead when the file was written.
+        saved_at = None
+    return BackupState(every, saved_at, sanitize(stored.trouble, 300), stored.missing_since)
 
 
 class _Stopped(EtcdtuiError):
@@ -102,7 +98,7 @@ class Backups:
         wait([self._task], 5)
 
     def _run(self) -> None:
-        if isinstance(stored := read_state(self._session.profile, self._settings.every), Unknown):
+        if isinstance(stored := state_file(self._session.profile).read(), Unknown):
             self._report(Severity.WARNING, f"the result of the last backup is unknown: {stored.reason}")
         while not self._stop.wait(self._interval()):
             try:
@@ -277,13 +273,7 @@ class Backups:
             # Only the recorder knows whether the last attempt failed.
             self._error = stored.trouble if stored is not None else ""
         else:
-            state = {
-                "format": _STATE_FORMAT,
-                "saved_at": saved_at,
-                "trouble": self._error,
-                "missing_since": missing_since,
-            }
-            paths.save_record(state_file(profile), json.dumps(state), durable=True)
+            state_file(profile).save(_Record(saved_at, self._error, missing_since))
         self._session.know_backups(
             BackupState(self._settings.every, saved_at, sanitize(self._error, 300), missing_since)
         )

@@ -1,15 +1,15 @@
 """Defragments a cluster at intervals while `etcdtui record` runs."""
 
-import json
 import math
 import time
 from collections.abc import Callable
-from pathlib import Path
 from typing import NamedTuple
+
+from msgspec import Struct
 
 from etcdtui import paths
 from etcdtui.config.record_names import record_name
-from etcdtui.config.state_file import read_record
+from etcdtui.config.state_file import IfUnreadable, StateFile
 from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
@@ -23,7 +23,14 @@ _CHECK_INTERVAL = 1.0
 _FIRST_RETRY_DELAY = 300.0
 """Seconds until a run is retried. It is long, because each attempt may block a member."""
 _TOLERATED_FAILURES = 2
-_FORMAT = 1
+
+
+class _Record(Struct, frozen=True):
+    interval_started_at: float
+
+
+def schedule_file(name: str) -> StateFile[_Record]:
+    return StateFile(paths.of_profile("defrag", name, ".json"), _Record, IfUnreadable.REPLACED)
 
 
 class DefragRun(NamedTuple):
@@ -89,20 +96,20 @@ class DefragSchedule:
 
     def _resume(self) -> None:
         """Continue the interval that an earlier process has started."""
-        started_at = read_record(self._file(), lambda data: float(data["interval_started_at"]), None)
-        if isinstance(started_at, Unknown):
-            self._log(f"the time of the last defragmentation is unknown: {started_at.reason}")
-        elif started_at is not None and (elapsed := time.time() - started_at) >= 0:
+        stored = self._file().read()
+        if isinstance(stored, Unknown):
+            self._log(f"the time of the last defragmentation is unknown: {stored.reason}")
+        elif stored is not None and (elapsed := time.time() - stored.interval_started_at) >= 0:
             self._due_at = time.monotonic() + self._interval - elapsed
             return
         self._start_interval()
 
     def _start_interval(self) -> None:
         self._due_at = time.monotonic() + self._interval
-        paths.save_record(self._file(), json.dumps({"format": _FORMAT, "interval_started_at": time.time()}))
+        self._file().save(_Record(time.time()))
 
-    def _file(self) -> Path:
-        return paths.of_profile("defrag", record_name(self._session.profile, self._session.state()), ".json")
+    def _file(self) -> StateFile[_Record]:
+        return schedule_file(record_name(self._session.profile, self._session.state()))
 
     def _attempt(self) -> None:
         try:

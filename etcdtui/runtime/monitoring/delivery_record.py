@@ -1,23 +1,24 @@
 """The alerts that each target has received, in a file that all etcdtui processes of this user share."""
 
 import contextlib
-import fcntl
-import json
-import os
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import replace
 from pathlib import Path
-from typing import Any
+
+from filelock import FileLock
+from msgspec import Struct, field
 
 from etcdtui import paths
-from etcdtui.config.state_file import read_record
+from etcdtui.config.state_file import IfUnreadable, StateFile
 from etcdtui.debug_log import suppress
+from etcdtui.imports import resolve_lazy_imports
 from etcdtui.model.findings.resolution import Sighting
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.providers.process_identity import ProcessIdentity
+from etcdtui.runtime.monitoring.delivery_record_migration import migrate
 
-_FORMAT = 1
+resolve_lazy_imports("filelock")
 
 
 def record_file(profile: str) -> Path:
@@ -30,9 +31,8 @@ def jobs_record_file(profile: str) -> Path:
     return paths.of_profile("jobs", profile, ".json")
 
 
-@dataclass
-class DeliveryRecord:
-    delivered: dict[str, dict[str, str]] = field(default_factory=dict)
+class DeliveryRecord(Struct):
+    delivered: dict[str, dict[str, str]] = field(name="targets")
     """For each target, the messages of the open alerts that it has received, by key."""
     failures: dict[str, tuple[float, str]] = field(default_factory=dict)
     """For each failing target, the Unix time and the error of its last attempt."""
@@ -42,62 +42,39 @@ class DeliveryRecord:
     """The process that has sent each alert."""
     resolved: dict[str, dict[str, tuple[float, str]]] = field(default_factory=dict)
     """For each target that needs repeats, the Unix time and the message of its recent resolutions, by key."""
-    was_read: bool = False
-    """False if the file is missing or has a `problem`."""
-    problem: str = ""
-    """The error from reading the file. The record is empty then, and alerts are sent again."""
 
     @classmethod
     def read(cls, file: Path) -> DeliveryRecord:
-        record = read_record(file, cls._parse, cls())
-        if isinstance(record, Unknown):
-            return cls(problem=f"earlier alerts are unknown: {record.reason}")
+        """Return a record whose texts are safe to print. If it is `unreadable`, alerts are sent again."""
+        record = _stored(file).load() or cls({})
+        for name, messages in record.delivered.items():
+            record.delivered[name] = {key: sanitize(text, 500) for key, text in messages.items()}
+        record.failures = _sanitized(record.failures)
+        record.resolved = {name: _sanitized(alerts) for name, alerts in record.resolved.items()}
+        # Only the process that has counted the unread parts of a check can compare them.
+        record.sightings = {key: replace(seen, unread=None) for key, seen in record.sightings.items()}
         return record
 
-    @classmethod
-    def _parse(cls, stored: Any) -> DeliveryRecord:
-        if "format" not in stored:
-            stored = {"told": stored}
-        # Earlier versions wrote only `told`, for all targets together.
-        targets = stored.get("targets") or dict.fromkeys(("command", "url"), stored["told"])
-        return cls(
-            {
-                name: {str(key): sanitize(str(text), 500) for key, text in messages.items()}
-                for name, messages in targets.items()
-            },
-            _timed_texts(stored.get("failures", {})),
-            {
-                key: Sighting(
-                    str(seen["check"]),
-                    str(seen["row"]),
-                    tuple(seen["members"]),
-                    bool(seen["is_from_metrics"]),
-                )
-                for key, seen in stored.get("sightings", {}).items()
-            },
-            {key: ProcessIdentity.from_json(sender) for key, sender in stored.get("senders", {}).items()},
-            {name: _timed_texts(alerts) for name, alerts in stored.get("resolved", {}).items()},
-            was_read=True,
-        )
-
     def write(self, file: Path) -> None:
-        """Raises OSError."""
-        told = {key: text for messages in self.delivered.values() for key, text in messages.items()}
-        sightings = {key: seen._asdict() for key, seen in self.sightings.items() if key in told}
-        stored = {
-            "format": _FORMAT,
-            "told": told,
-            "targets": self.delivered,
-            "failures": self.failures,
-            "sightings": sightings,
-            "senders": {key: sender.to_json() for key, sender in self.senders.items() if key in told},
-            "resolved": self.resolved,
-        }
-        paths.replace_file(file, json.dumps(stored))
+        """Store the record without the details of closed alerts. Raises OSError."""
+        open_keys = {key for messages in self.delivered.values() for key in messages}
+        self.sightings = {key: seen for key, seen in self.sightings.items() if key in open_keys}
+        self.senders = {key: sender for key, sender in self.senders.items() if key in open_keys}
+        _stored(file).write(self)
 
 
-def _timed_texts(stored: Any) -> dict[str, tuple[float, str]]:
-    return {key: (float(at), sanitize(str(text), 500)) for key, (at, text) in stored.items()}
+def unreadable(file: Path) -> str:
+    """Return the message for a record that cannot be read, or else an empty string."""
+    record = _stored(file).read()
+    return f"earlier alerts are unknown: {record.reason}" if isinstance(record, Unknown) else ""
+
+
+def _stored(file: Path) -> StateFile[DeliveryRecord]:
+    return StateFile(file, DeliveryRecord, IfUnreadable.REPLACED, migrate=migrate, is_durable=True)
+
+
+def _sanitized(texts: dict[str, tuple[float, str]]) -> dict[str, tuple[float, str]]:
+    return {key: (at, sanitize(text, 500)) for key, (at, text) in texts.items()}
 
 
 @contextlib.contextmanager
@@ -107,7 +84,5 @@ def locked(record: Path, suffix: str) -> Iterator[None]:
     with contextlib.ExitStack() as stack:
         with suppress(OSError):
             file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-            descriptor = os.open(file, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW, 0o600)
-            stack.callback(os.close, descriptor)
-            fcntl.flock(descriptor, fcntl.LOCK_EX)
+            stack.enter_context(FileLock(file, mode=0o600, preserve_lock_file=True))
         yield

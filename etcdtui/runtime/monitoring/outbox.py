@@ -252,9 +252,8 @@ class Outbox:
             return
 
         record = DeliveryRecord.read(self._file)
-        if record.was_read:
-            self._delivered = record.delivered.get(self._target.name, self._delivered)
-            self._resolved = record.resolved.get(self._target.name, self._resolved)
+        self._delivered = record.delivered.get(self._target.name, self._delivered)
+        self._resolved = record.resolved.get(self._target.name, self._resolved)
 
     def _store_if_stale(self) -> None:
         """Once the disk has space again, a later process must learn which alerts are open."""

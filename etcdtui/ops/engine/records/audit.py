@@ -18,7 +18,7 @@ from etcdtui.errors import AuditError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.redaction import without_secrets
 from etcdtui.model.text import plural
-from etcdtui.polling import acquire_flock
+from etcdtui.polling import open_locked
 
 LOCK_TIMEOUT = 3.0
 """Timeout in seconds for acquiring the file lock from another writer."""
@@ -150,8 +150,7 @@ class AuditLog:
         try:
             created = not self.path.exists()
             self.path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-            flags = os.O_RDWR | os.O_CREAT | os.O_APPEND | os.O_CLOEXEC
-            handle = os.open(self.path, flags, 0o600)
+            handle = open_locked(self.path, LOCK_TIMEOUT, os.O_RDWR | os.O_CREAT | os.O_APPEND)
             try:
                 self._append(handle, line)
             finally:
@@ -162,8 +161,6 @@ class AuditLog:
             raise self._error("cannot be written", error) from error
 
     def _append(self, handle: int, line: bytes) -> None:
-        if not acquire_flock(handle, LOCK_TIMEOUT):
-            raise OSError("locked by another process")
         size = os.fstat(handle).st_size
         # If a previous writer crashed mid-line, start a new line so that our record stays parsable.
         if size and os.pread(handle, 1, size - 1) != b"\n":

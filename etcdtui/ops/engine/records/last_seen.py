@@ -4,17 +4,17 @@ A member that comes back with less data has lost writes that it acknowledged. St
 term and index, never by time, because clocks differ and can be changed.
 """
 
-import json
 import time
 from collections.abc import Iterator, Mapping
-from dataclasses import asdict, dataclass, field, replace
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
-from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Annotated
+
+from msgspec import Meta
 
 from etcdtui import paths
 from etcdtui.config.record_names import record_name
-from etcdtui.config.state_file import read_record
+from etcdtui.config.state_file import IfUnreadable, StateFile
 from etcdtui.debug_log import suppress
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.unknown import Unknown
@@ -36,23 +36,9 @@ class LastSeen:
     accepted: float = 0.0
     """The monotonic time at which older data was last accepted; 0 if never."""
     seen_at: float = field(default=0.0, compare=False)
-    """`when` as Unix time; 0 in the records of earlier releases."""
+    """`when` as Unix time; 0 if it is unknown."""
     volume_uid: str = ""
     """The `Node.volume_uid` with which the member has last responded; empty if it is unknown."""
-
-    @classmethod
-    def from_json(cls, data: Mapping[str, Any]) -> LastSeen:
-        """Parse a stored status. Raises KeyError, TypeError or ValueError if it is invalid."""
-        return cls(
-            name=str(data["name"]),
-            revision=int(data["revision"]),
-            raft_index=int(data["raft_index"]),
-            raft_term=int(data["raft_term"]),
-            when=str(data["when"]),
-            accepted=float(data.get("accepted", 0)),
-            seen_at=float(data.get("seen_at", 0)),
-            volume_uid=str(data.get("volume_uid", "")),
-        )
 
     @property
     def _progress(self) -> tuple[int, int]:
@@ -72,32 +58,33 @@ class LastSeen:
         return replace(seen, accepted=self.accepted, volume_uid=seen.volume_uid or self.volume_uid)
 
 
+_Members = dict[Annotated[str, Meta(pattern="^[0-9a-f]+$")], LastSeen]
+"""By member ID."""
+
+
 def last_seen(cluster_id: int, state: ClusterState | None = None) -> dict[int, LastSeen]:
     """Return the latest known status of each member of a cluster, by ID. See also `unreadable`.
 
     Args:
         state: selects the record among clusters with this ID. Its statuses override earlier ones from disk.
     """
-    stored = _read(_file(cluster_id, state))
-    statuses = {} if isinstance(stored, Unknown) else stored
+    stored = _file(cluster_id, state).load() or {}
+    statuses = {int(member, 16): seen for member, seen in stored.items()}
     if state is not None:
         for member, seen, read_at in _seen(state, cluster_id):
             statuses[member] = statuses[member].or_later(seen, read_at) if member in statuses else seen
     return statuses
 
 
-def _read(file: Path) -> dict[int, LastSeen] | Unknown:
-    return read_record(
-        file, lambda raw: {int(key, 16): LastSeen.from_json(stored) for key, stored in raw.items()}, {}
-    )
-
-
 def unreadable(cluster_id: int | None, state: ClusterState | None = None) -> list[Unknown]:
     """Return the errors from reading a cluster's record. Without an ID, any record may be the cluster's."""
     files = [_file(cluster_id, state) if cluster_id else _file(0, None)]
-    with suppress(OSError):
-        files += [] if cluster_id else sorted(files[0].parent.glob("*.json"))
-    return [record for record in map(_read, files) if isinstance(record, Unknown)]
+    if not cluster_id:
+        with suppress(OSError):
+            others = sorted(files[0].path.parent.glob("*.json"))
+            files += [replace(files[0], path=path) for path in others]
+    records = [file.read() for file in files]
+    return [record for record in records if isinstance(record, Unknown)]
 
 
 def remember(state: ClusterState) -> None:
@@ -108,14 +95,13 @@ def remember(state: ClusterState) -> None:
     _update(_file(state.cluster_id, state), statuses)
 
 
-def _update(file: Path, changed: Mapping[int, LastSeen]) -> None:
-    if not isinstance(stored := _read(file), Unknown) and (known := {**stored, **changed}) != stored:
-        _write(file, known)
-
-
-def _write(file: Path, known: Mapping[int, LastSeen]) -> None:
-    text = json.dumps({f"{key:x}": asdict(value) for key, value in known.items()}, indent=1)
-    paths.save_record(file, text)
+def _update(file: StateFile[_Members], changed: Mapping[int, LastSeen]) -> None:
+    stored = file.read() or {}
+    if isinstance(stored, Unknown):
+        return
+    known = stored | {f"{member:x}": seen for member, seen in changed.items()}
+    if known != stored:
+        file.save(known)
 
 
 def accept_serving(node: str, state: ClusterState) -> None:
@@ -139,8 +125,9 @@ def accept(name: str, held: StoredData, state: ClusterState | None = None) -> No
     _update(_file(held.cluster_id, state), {held.member_id: seen})
 
 
-def _file(cluster_id: int, state: ClusterState | None) -> Path:
-    return paths.of_profile("members", record_name(f"{cluster_id:x}", state), ".json")
+def _file(cluster_id: int, state: ClusterState | None) -> StateFile[_Members]:
+    path = paths.of_profile("members", record_name(f"{cluster_id:x}", state), ".json")
+    return StateFile(path, _Members, IfUnreadable.KEPT)
 
 
 def _seen(state: ClusterState, cluster_id: int) -> Iterator[tuple[int, LastSeen, float]]:

@@ -1,13 +1,11 @@
 """Records the writes that this account has given up, so that archiving them needs no second consent."""
 
 from collections.abc import Iterable
-from pathlib import Path
 
-import msgspec
 from msgspec import Struct, structs
 
 from etcdtui import paths
-from etcdtui.config.state_file import read_record
+from etcdtui.config.state_file import IfUnreadable, StateFile
 from etcdtui.model.copies import Comparison, OwnWrites
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.shared.copies.comparison import Effort
@@ -35,7 +33,6 @@ class PastRecovery(Struct, frozen=True):
 
 
 class _Record(Struct, frozen=True):
-    format: int = 1
     fingerprints: tuple[str, ...] = ()
     """`DataCopy.fingerprint` of the copies for which the operator has accepted the loss."""
     recovery: PastRecovery | None = None
@@ -43,7 +40,7 @@ class _Record(Struct, frozen=True):
 
 def record_recovery(recovery: PastRecovery) -> None:
     cluster_id = recovery.mark.cluster_id
-    _save(cluster_id, structs.replace(_load(cluster_id), recovery=recovery))
+    _file(cluster_id).save(structs.replace(_load(cluster_id), recovery=recovery))
 
 
 def record_accepted(copies: Iterable[DataCopy], cluster_id: int) -> None:
@@ -51,7 +48,7 @@ def record_accepted(copies: Iterable[DataCopy], cluster_id: int) -> None:
     record = _load(cluster_id)
     accepted = [copy.fingerprint for copy in copies if copy.logged]
     fingerprints = tuple(dict.fromkeys((*record.fingerprints, *accepted)))
-    _save(cluster_id, structs.replace(record, fingerprints=fingerprints[-_MAX_FINGERPRINTS:]))
+    _file(cluster_id).save(structs.replace(record, fingerprints=fingerprints[-_MAX_FINGERPRINTS:]))
 
 
 def is_given_up(copy: DataCopy | Unknown, cluster_id: int | None) -> bool:
@@ -67,7 +64,7 @@ def is_given_up(copy: DataCopy | Unknown, cluster_id: int | None) -> bool:
 
 def may_be_recovered_since(mark: ClusterMark) -> bool:
     """Return whether this account may have recovered a cluster under the same ID since a comparison."""
-    record = _read(mark.cluster_id)
+    record = _file(mark.cluster_id).read() or _Record()
     if isinstance(record, Unknown):
         return True
     return record.recovery is not None and record.recovery.mark.time > mark.time
@@ -125,23 +122,9 @@ def _compare_with_source(
 
 def _load(cluster_id: int) -> _Record:
     """Without a readable record, the operator is only asked again."""
-    record = _read(cluster_id)
-    return _Record() if isinstance(record, Unknown) else record
+    return _file(cluster_id).load() or _Record()
 
 
-def _read(cluster_id: int) -> _Record | Unknown:
-    def parse(data: object) -> _Record:
-        try:
-            return msgspec.convert(data, _Record)
-        except msgspec.ValidationError as error:
-            raise ValueError(error) from None
-
-    return read_record(_file(cluster_id), parse, _Record())
-
-
-def _save(cluster_id: int, record: _Record) -> None:
-    paths.save_record(_file(cluster_id), msgspec.json.encode(record).decode(), durable=True)
-
-
-def _file(cluster_id: int) -> Path:
-    return paths.state_dir() / "given-up" / f"{cluster_id:x}.json"
+def _file(cluster_id: int) -> StateFile[_Record]:
+    path = paths.state_dir() / "given-up" / f"{cluster_id:x}.json"
+    return StateFile(path, _Record, IfUnreadable.REPLACED, is_durable=True)

@@ -4,18 +4,24 @@ A host that was unreachable at that time comes back with a member of the old clu
 unrelated cluster, it may be stopped and replaced.
 """
 
-import json
 from collections.abc import Iterable
-from pathlib import Path
+from typing import Annotated
+
+from msgspec import Meta, Struct
 
 from etcdtui import paths
-from etcdtui.model.formats import require_known_format
+from etcdtui.config.state_file import IfUnreadable, StateFile
+from etcdtui.ops.shared.copies.successors_migration import migrate
+
+
+class _Record(Struct, frozen=True):
+    successor: Annotated[str, Meta(pattern="^[0-9a-f]+$")]
 
 
 def record_successor(old_ids: Iterable[int], new_id: int) -> None:
     """Record that a new cluster replaces the old ones. Disk errors are ignored."""
     for old_id in set(old_ids) - {new_id}:
-        paths.save_record(_file(old_id), json.dumps({"format": 1, "successor": f"{new_id:x}"}), durable=True)
+        _file(old_id).save(_Record(f"{new_id:x}"))
 
 
 def was_replaced_by(old_id: int, current_id: int | None) -> bool:
@@ -23,16 +29,13 @@ def was_replaced_by(old_id: int, current_id: int | None) -> bool:
     visited = set()
     while old_id != current_id and old_id not in visited:
         visited.add(old_id)
-        try:
-            text = _file(old_id).read_text()
-            # A file without a format number holds only the ID.
-            record = json.loads(text) if text.startswith("{") else {"successor": text}
-            require_known_format(record, _file(old_id))
-            old_id = int(record["successor"], 16)
-        except OSError, ValueError, KeyError, TypeError:
+        record = _file(old_id).load()
+        if record is None:
             return False
+        old_id = int(record.successor, 16)
     return old_id == current_id
 
 
-def _file(cluster_id: int) -> Path:
-    return paths.state_dir() / "successors" / f"{cluster_id:x}"
+def _file(cluster_id: int) -> StateFile[_Record]:
+    path = paths.state_dir() / "successors" / f"{cluster_id:x}"
+    return StateFile(path, _Record, IfUnreadable.REFUSED, migrate=migrate, is_durable=True)

@@ -104,10 +104,11 @@ def save(path: Path, origin: DeletionOrigin, keys: Iterable[KeyValue]) -> int:
     if shutil.disk_usage(path.parent).free < min(retained_bytes, DISK_RESERVE):
         raise OSError(errno.ENOSPC, "earlier files there leave too little disk space")
 
-    descriptor, name = tempfile.mkstemp(prefix=".", suffix=".tmp", dir=path.parent)
-    os.close(descriptor)
     try:
-        with contextlib.closing(sqlite3.connect(name)) as database:
+        with (
+            paths.replacing(path, durable=False, prefix=".", suffix=".tmp") as file,
+            contextlib.closing(sqlite3.connect(file.name)) as database,
+        ):
             database.executescript(_SCHEMA)
             command = sanitize(origin.command)
             database.execute("INSERT INTO origin VALUES (?, ?, ?, ?)", origin._replace(command=command))
@@ -116,14 +117,11 @@ def save(path: Path, origin: DeletionOrigin, keys: Iterable[KeyValue]) -> int:
                 "INSERT OR IGNORE INTO keys VALUES (?, ?, ?, ?, ?, ?)", rows
             ).rowcount
             database.commit()
-        Path(name).replace(path)
         # The commit has synced only the content. The directory may be new, too.
         sync_directory(path.parent)
         sync_directory(path.parent.parent)
     except sqlite3.Error as error:
         raise OSError(errno.EIO, str(error)) from None
-    finally:
-        Path(name).unlink(missing_ok=True)
     return count
 
 
@@ -175,16 +173,8 @@ def encrypt(path: Path, recipient: str) -> Path:
 
     target = encrypted_path(path)
     try:
-        with (
-            path.open("rb") as plain,
-            tempfile.NamedTemporaryFile(
-                prefix=".", suffix=".tmp", dir=path.parent, delete_on_close=False
-            ) as file,
-        ):
+        with path.open("rb") as plain, paths.replacing(target, prefix=".", suffix=".tmp") as file:
             encryption.encrypt(_blocks(plain), partial(_write, file), encryption.parse_recipient(recipient))
-            file.flush()
-            os.fsync(file.fileno())
-            Path(file.name).replace(target)
         sync_directory(path.parent)
         path.unlink()
     except (OSError, EtcdtuiError) as error:

@@ -4,17 +4,15 @@ A hint saves round trips, and is never a fact. The host key is verified, the hos
 read, as without it. A wrong hint only wastes a request.
 """
 
-import json
-from dataclasses import asdict, dataclass, field
-from typing import Any, NamedTuple
+from copy import deepcopy
+from dataclasses import dataclass, field
+from typing import NamedTuple
 
 from etcdtui import paths
-from etcdtui.debug_log import suppress
-from etcdtui.model.untrusted import read_json
+from etcdtui.config.state_file import IfUnreadable, StateFile
 from etcdtui.providers.ssh.connection.hop import Hop
 
 MAX_FILES = 16
-_MAX_SIZE = 1024 * 1024
 
 
 class Subjects(NamedTuple):
@@ -42,6 +40,11 @@ class Hints:
     port: int = 0
     subjects: Subjects = field(default_factory=Subjects)
 
+    def __post_init__(self) -> None:
+        text = "".join((self.host, *self.files, *self.subjects))
+        if not text.isprintable() or not 0 <= self.port < 65536 or len(self.files) > MAX_FILES:
+            raise ValueError("invalid hints")
+
     def add_file(self, path: str) -> None:
         if path not in self.files and len(self.files) < MAX_FILES and path.isprintable():
             self.files.append(path)
@@ -51,32 +54,17 @@ class HintFile:
     """The hints of a profile's hosts. A file that is missing, damaged or not private counts as empty."""
 
     def __init__(self, profile: str) -> None:
-        self._path = paths.of_profile("hints", profile, ".json")
+        path = paths.of_profile("hints", profile, ".json")
+        self._file = StateFile(path, dict[str, Hints], IfUnreadable.IGNORED, is_private=True)
+        self._stored = self._file.load() or {}
         self._used: dict[str, Hints] = {}
-        self._stored: Any = {}
-        with suppress(OSError, ValueError):
-            self._stored = read_json(paths.read_private(self._path, _MAX_SIZE).decode())
 
     def of(self, hop: Hop) -> Hints:
         name = f"{hop.label} {hop.host}"
-        stored = self._stored.get(name) if isinstance(self._stored, dict) else None
-        match stored:
-            case {"keys": str(keys), "files": list(files), "host": str(host), "port": int(port)} if (
-                host.isprintable() and 0 <= port < 65536
-            ):
-                hints = Hints(keys, [], host, port)
-                for path in files:
-                    hints.add_file(str(path))
-            case _:
-                hints = Hints()
-        match stored:
-            case {"subjects": [str(unit), str(data), str(wal)]} if f"{unit}{data}{wal}".isprintable():
-                hints.subjects = Subjects(unit, data, wal)
-        return self._used.setdefault(name, hints)
+        return self._used.setdefault(name, deepcopy(self._stored.get(name, Hints())))
 
     def save(self) -> None:
         """Replace the file if the hints have changed. Hosts that are no longer used are dropped."""
-        current = {name: asdict(hints) for name, hints in list(self._used.items()) if hints != Hints()}
-        text = json.dumps(current)
-        if current and json.loads(text) != self._stored:
-            paths.save_record(self._path, text)
+        current = {name: hints for name, hints in list(self._used.items()) if hints != Hints()}
+        if current and current != self._stored:
+            self._file.save(current)

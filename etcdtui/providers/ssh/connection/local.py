@@ -4,7 +4,6 @@ import os
 import shutil
 import socket
 import subprocess
-import tempfile
 from collections.abc import Callable
 from functools import partial
 from pathlib import Path
@@ -12,6 +11,7 @@ from typing import IO
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError, os_errors
+from etcdtui.paths import replacing
 from etcdtui.providers.ssh.connection.commands.pipes import PipeChannel
 from etcdtui.providers.ssh.connection.commands.result import MAX_OUTPUT
 from etcdtui.providers.ssh.connection.connection import ChannelException, Connection
@@ -137,16 +137,13 @@ class LocalConnection(Connection):
 
     def upload(self, local: Path, path: str, progress: Callable[[int, int], None]) -> None:
         size = local.stat().st_size
-        destination = Path(path)
         with (
             self.hop.logged(f"upload {path}"),
             os_errors(NodeError, f"{self.hop.name}: {path} cannot be written ({size} bytes are needed)"),
-            tempfile.TemporaryDirectory(dir=destination.parent) as folder,
+            local.open("rb") as source,
+            replacing(Path(path), durable=False) as destination,
         ):
-            part = Path(folder, destination.name)
-            part.touch(0o600)
-            shutil.copyfile(local, part)
-            part.replace(destination)
+            shutil.copyfileobj(source, destination)
         progress(size, size)
 
     def close(self) -> None:

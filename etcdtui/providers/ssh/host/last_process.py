@@ -3,21 +3,18 @@
 The record has only the names of secret flags and variables. Their values are saved on the host, by an action.
 """
 
-import json
 import time
 from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import Any, TypeGuard
 
-from etcdtui import paths
+from etcdtui.config.state_file import IfUnreadable, StateFile
 from etcdtui.debug_log import suppress
 from etcdtui.model.formats import newer
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.secret_values import public_command
-from etcdtui.model.untrusted import read_json
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
 
-_MAX_SIZE = 1024 * 1024
 INCOMPLETE_FORMAT = 2
 """The format of a command with `left_out`. Earlier releases ignore it, instead of starting without them."""
 
@@ -70,7 +67,7 @@ class LastProcess:
         stored = self.values(values["machine"])
         is_unchanged = public.items() <= stored.items() and left_out == stored.get("left_out", [])
         if self._path is not None and not is_unchanged:
-            paths.save_record(self._path, json.dumps({"seen_at": time.time(), **public}))
+            _file(self._path).save({"seen_at": time.time(), **public})
 
     def follows(self, saved: dict[str, Any], machine: str) -> bool:
         """Return whether the process was first seen after this command had been saved on the host.
@@ -86,16 +83,19 @@ class LastProcess:
         if self._path is None:
             return {}
 
-        with suppress(OSError, ValueError):
-            values = read_json(paths.read_private(self._path, _MAX_SIZE).decode())
-            if is_known_record(values) and values.get("machine") == machine:
-                return values
+        values = _file(self._path).load()
+        if is_known_record(values) and values.get("machine") == machine:
+            return values
         return {}
 
     def forget(self) -> None:
         if self._path is not None:
             with suppress(OSError):
                 self._path.unlink(missing_ok=True)
+
+
+def _file(path: Path) -> StateFile[dict[str, Any]]:
+    return StateFile(path, dict[str, Any], IfUnreadable.IGNORED, INCOMPLETE_FORMAT, is_private=True)
 
 
 def left_out_fields(names: Sequence[str]) -> dict[str, Any]:
