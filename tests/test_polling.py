@@ -1,8 +1,11 @@
 """Waiting for conditions and file locks."""
 
+import os
 from pathlib import Path
 
-from etcdtui.polling import acquire_flock, wait_until
+import pytest
+
+from etcdtui.polling import open_locked, wait_until
 
 
 def test_condition_is_checked_once_even_without_time() -> None:
@@ -17,8 +20,8 @@ def test_wait_ends_at_the_first_success() -> None:
 
 
 def test_flock_is_acquired_only_after_its_release(tmp_path: Path) -> None:
-    with (tmp_path / "lock").open("w") as first, (tmp_path / "lock").open("w") as second:
-        assert acquire_flock(first.fileno(), 0)
-        assert not acquire_flock(second.fileno(), 0.02)
-        first.close()
-        assert acquire_flock(second.fileno(), 10)
+    first = open_locked(tmp_path, 0)
+    with pytest.raises(BlockingIOError):
+        open_locked(tmp_path, 0.02)
+    os.close(first)
+    os.close(open_locked(tmp_path, 10))
