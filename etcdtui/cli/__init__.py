@@ -7,7 +7,7 @@ import sys
 from collections.abc import Sequence
 
 lazy from etcdtui.cli import entrypoint
-lazy from etcdtui.cli.completion import complete
+lazy from etcdtui.cli.completion import complete_line, complete_words
 lazy from etcdtui.paths import discard_unwritable
 
 
@@ -34,7 +34,10 @@ def run() -> None:
 
 def main(argv: Sequence[str] | None = None) -> int:
     args = sys.argv[1:] if argv is None else argv
+    # Skip the slow imports, because the shell waits for completion on every Tab.
+    if "_ARGCOMPLETE" in os.environ:
+        complete_line()
     if args[:1] == ["--complete"]:
-        # Skip the slow imports, because the shell waits for completion on every Tab.
-        return complete(args[1:])
+        # The scripts that users have saved from `etcdtui completion` of earlier releases call this.
+        return complete_words(args[1:])
     return entrypoint.main(args)

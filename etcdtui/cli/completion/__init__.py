@@ -1,35 +1,65 @@
-"""Command-line completion for bash, zsh and fish.
+"""Completes commands, flags, profiles, members and hosts for the shells and for kubectl, with argcomplete."""
 
-Each shell has a short script that calls ``etcdtui --complete WORDS`` for the candidates. The scripts
-therefore need no update when commands change, and can complete current profiles, members and hosts. This
-module imports no command modules, because that would be too slow for completion.
-"""
-
+import argparse
+import io
 import json
 import os
 import re
+import shlex
 import sys
 from collections.abc import Callable, Iterator, Sequence
+from functools import partial
 from pathlib import Path
+from typing import Any
+
+import argcomplete
 
 from etcdtui import __version__, paths
 from etcdtui.user_files import decode_text, read_user_file, user_path
 lazy from etcdtui.cli.completion.table import Table, build
 
 
-def complete(words: Sequence[str]) -> int:
+def complete_line(**options: Any) -> None:
+    """Print the candidates for the line in argcomplete's variables, and end the process."""
+    parser = argparse.ArgumentParser(add_help=False, allow_abbrev=False)
+    _add_arguments(parser, _table(), os.environ["COMP_LINE"].split())
+    argcomplete.ExclusiveCompletionFinder()(parser, always_complete_options=False, **options)
+
+
+def complete_words(words: Sequence[str]) -> int:
     """Print the candidates for the last word, one per line, each followed by a tab and its description."""
-    *before, word = words or [""]
+    line = shlex.join(["etcdtui", *(words or [""])])
+    os.environ.update(
+        COMP_LINE=line,
+        COMP_POINT=str(len(line)),
+        _ARGCOMPLETE="1",
+        _ARGCOMPLETE_DFS="\t",
+        _ARGCOMPLETE_IFS="\n",
+        _ARGCOMPLETE_SHELL="fish",  # which wants no escapes
+    )
+
+    output = io.StringIO()
     try:
-        candidates = list(_candidates(_table(), before, word))
-        print("\n".join(candidates), end="\n" if candidates else "")
+        # Without a candidate, the caller completes file names.
+        complete_line(output_stream=output, exit_method=bool, append_space=False, default_completer=None)
     except Exception:  # noqa: BLE001  # never print an error into the user's prompt
         return 1
+
+    for candidate in output.getvalue().splitlines():
+        print(candidate.removesuffix("\t"))
     return 0
+
+
+def kubectl() -> int:
+    """Entry point that kubectl runs to complete ``kubectl etcdtui``."""
+    code = complete_words(sys.argv[1:])
+    print(":0")
+    return code
 
 
 def _table() -> Table:
     """Return the cached completion table, rebuilding it if it is missing or outdated."""
+    # The real parser imports every action, which would make each Tab take about a second.
     sources = (
         "parsing/parser.py",
         "parsing/arguments.py",
@@ -56,53 +86,30 @@ def _table() -> Table:
     return table
 
 
-def _candidates(table: Table, before: list[str], word: str) -> Iterator[str]:
-    """Yield the candidates for `word`, given the preceding words."""
-    name, flags, arguments = _command(table, before)
-    entry = table[name]
-    if before and (kind := entry["flags"].get(before[-1], ["", ""])[0]):
-        yield from _of_kind(kind, word)
-    elif word.startswith("-"):
-        for flag, (_, text) in entry["flags"].items():
-            if flag.startswith(word) and flag not in flags and (len(flag) > 2 or word == flag):
-                yield f"{flag}\t{text}"
-    elif entry["verbs"] and not arguments:
-        yield from (f"{verb}\t{text}" for verb, text in entry["verbs"] if verb.startswith(word))
-    else:
-        kinds = entry["arguments"]
-        at = len(arguments) - bool(entry["verbs"])
-        yield from _of_kind(kinds[at], word) if at < len(kinds) else ()
+def _add_arguments(parser: argparse.ArgumentParser, table: Table, typed: Sequence[str]) -> None:
+    """Add a command's arguments, and those of its subcommands that were typed."""
+    for names, text, kind, choices in table["arguments"]:
+        if not kind:
+            parser.add_argument(*names, help=text, action="store_true")
+            continue
+        argument = parser.add_argument(*names, help=text, choices=choices)
+        if kind in _NAMES:
+            vars(argument)["completer"] = partial(_names, kind)
 
-
-def _command(table: Table, before: Sequence[str]) -> tuple[str, set[str], list[str]]:
-    """Parse the preceding words into the command name, the flags used and the positional arguments."""
-    name = ""
-    flags = set[str]()
-    arguments: list[str] = []
-    words = iter(before)
-    for word in words:
-        if word.startswith("-"):
-            flags.add(word.partition("=")[0])
-            if "=" not in word and table[name]["flags"].get(word, [""])[0]:
-                next(words, None)
-        elif f"{name} {word}".strip() in table:
-            name = f"{name} {word}".strip()
-            arguments = []
-        else:
-            arguments.append(word)
-    return name, flags, arguments
-
-
-def _of_kind(kind: str, word: str) -> Iterator[str]:
-    """Yield the candidates for a positional argument or a flag's value."""
-    if kind.startswith("="):
-        yield from (choice for choice in kind[1:].split("|") if choice.startswith(word))
+    if not table["commands"]:
+        parser.add_argument("files", nargs="*")
         return
-    names = _NAMES[kind]() if kind in _NAMES else ()
-    first = word[: word.rfind(",") + 1] if kind == "hosts" else ""
-    for name in dict.fromkeys(names):
-        if f"{first}{name}".startswith(word):
-            yield f"{first}{name}"
+
+    commands = parser.add_subparsers()
+    for name, text, subtable in table["commands"]:
+        command = commands.add_parser(name, help=text, add_help=False, allow_abbrev=False)
+        if name in typed:
+            _add_arguments(command, subtable, typed)
+
+
+def _names(kind: str, prefix: str, **_context: object) -> list[str]:
+    earlier_hosts = prefix[: prefix.rfind(",") + 1] if kind == "hosts" else ""
+    return [earlier_hosts + name for name in _NAMES[kind]()]
 
 
 def _profiles() -> Iterator[str]:
@@ -152,14 +159,3 @@ _NAMES: dict[str, Callable[[], Iterator[str]]] = {
     "hosts": _hosts,
     "contexts": _contexts,
 }
-
-
-def script(shell: str) -> str:
-    return (Path(__file__).parent / f"etcdtui.{shell}").read_text(encoding="utf-8")
-
-
-def kubectl() -> int:
-    """Entry point that kubectl runs to complete ``kubectl etcdtui``."""
-    code = complete(sys.argv[1:])
-    print(":0")
-    return code

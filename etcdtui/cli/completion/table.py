@@ -4,45 +4,36 @@ import argparse
 from typing import Any
 
 from etcdtui.cli.etcdctl.lines import LINES
+from etcdtui.cli.etcdctl.output import FORMS
+from etcdtui.cli.parsing.arguments import add_target
 from etcdtui.cli.parsing.parser import build_parser
 
-Table = dict[str, dict[str, Any]]
-"""Maps each command to its flags, subcommands and argument kinds."""
-_KINDS = {
-    "profile": "profiles", "node": "members", "ssh": "hosts", "jump": "hosts", "context": "contexts",
-    "write_out": "=simple|json|fields|table|protobuf",
-}  # fmt: skip
-"""Maps an argument's argparse `dest` to the kind of value to complete."""
+Table = dict[str, list[Any]]
+"""A command's `arguments` as (names, help, kind, choices), and its `commands` as (name, help, table)."""
+_KINDS = {"profile": "profiles", "node": "members", "ssh": "hosts", "jump": "hosts", "context": "contexts"}
+"""Maps an argument's argparse `dest` to the kind of value to complete. A switch has the empty kind."""
 
 
 def build() -> Table:
-    """Return the table of all commands. The empty name is the top-level `etcdtui` command."""
-    table: Table = {}
-    _add(table, "", build_parser())
-    return table
+    parser = build_parser()
+    add_target(parser, named=False)  # these flags may precede the command
+    return _describe(parser)
 
 
-def _add(table: Table, name: str, parser: argparse.ArgumentParser) -> None:
-    entry: dict[str, Any] = {"flags": {}, "verbs": [], "arguments": []}
-    table[name] = entry
+def _describe(parser: argparse.ArgumentParser) -> Table:
+    table: Table = {"arguments": [], "commands": []}
     for action in parser._actions:
         if isinstance(action, argparse._SubParsersAction):
-            texts = {choice.dest: choice.help or "" for choice in action._choices_actions}
-            entry["verbs"] = [[verb, texts.get(verb, "")] for verb in action.choices]
-            for verb, command in action.choices.items():
-                _add(table, f"{name} {verb}".strip(), command)
+            for entry in action._choices_actions:
+                table["commands"].append([entry.dest, entry.help, _describe(action.choices[entry.dest])])
         elif action.help != argparse.SUPPRESS:
-            kind = "" if action.nargs == 0 else _kind(action)
-            for flag in action.option_strings:
-                entry["flags"][flag] = [kind, (action.help or "").replace("%%", "%")]
-            if not action.option_strings:
-                entry["arguments"].append(kind)
-    if name in LINES:
-        verbs = [part.split()[0] for part in LINES[name].usage.split(" | ") if part]
-        entry["verbs"] = [[verb, ""] for verb in verbs if verb.islower()]
+            kind = "" if action.nargs == 0 else _KINDS.get(action.dest, "any")
+            choices = FORMS if action.dest == "write_out" else action.choices
+            table["arguments"].append([action.option_strings or [action.dest], action.help, kind, choices])
 
-
-def _kind(action: argparse.Action) -> str:
-    if action.choices:
-        return "=" + "|".join(map(str, action.choices))
-    return _KINDS.get(action.dest, "any")
+    # The parser does not know the subcommands of etcdctl.
+    if line := LINES.get(parser.prog.removeprefix("etcdtui ")):
+        first_words = [part.split()[0] for part in line.usage.split(" | ") if part]
+        if verbs := [word for word in first_words if word.islower()]:
+            table["arguments"].append([["verb"], None, "any", verbs])
+    return table
