@@ -314,13 +314,13 @@ def verify(args: argparse.Namespace) -> int:
         print(message)
 
     if record is None and (problem := store.record_problem(name)):
-        print(f"etcdtui: warning: {problem}", file=sys.stderr)
+        print_error(f"warning: {problem}")
     revision = status.revision
     if record is not None and revision and (record.revision or 0) > revision:
         text = f"its record says revision {record.revision}, which is wrong; restore uses the file"
-        print(f"etcdtui: note: the snapshot is valid, but {text}", file=sys.stderr)
+        print_error(f"note: the snapshot is valid, but {text}")
     if record is not None and (flaw := _flaw(record)):
-        print(f"etcdtui: warning: {flaw}", file=sys.stderr)
+        print_error(f"warning: {flaw}")
         return exit_codes.WARNINGS
     return 0
 

@@ -7,7 +7,6 @@ import sys
 from functools import partial
 
 from etcdtui.cli.command_signals import deferred_signals
-from etcdtui.cli.output.page import print_wrapped_error
 from etcdtui.cli.output.printing import print_error
 from etcdtui.cli.output.results import print_json
 from etcdtui.cli.output.table import Heading, Row, is_for_terminal, print_table, print_text
@@ -51,7 +50,7 @@ def _verdict(messages: list[str], state: ClusterState) -> int:
     """Print the cluster's problems and return the exit code."""
     if messages:
         is_ours = state.timed_out and messages == [sanitize(state.timeout_sentence())]
-        print_wrapped_error(f"{'incomplete' if is_ours else 'unhealthy'}: {'; '.join(messages)}")
+        print_error(f"{'incomplete' if is_ours else 'unhealthy'}: {'; '.join(messages)}")
     return exit_code(messages, state)
 
 

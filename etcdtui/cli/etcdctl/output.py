@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Any
 
 from etcdtui.cli.etcdctl.lines import BAD_FEATURE, LineError
+from etcdtui.cli.output.printing import framed
 
 Texts = Iterable[str | bytes]
 FORMS = ("simple", "json", "fields", "table", "protobuf")
@@ -74,7 +75,8 @@ def show(
     elif form == "fields" and fields is not None:
         write(fields())
     elif form == "table" and table is not None:
-        write(drawn(*table()))
+        titles, rows = table()
+        write([framed([title.replace("_", " ") for title in titles], rows, right=True)])
     else:
         raise LineError(f"{form} not supported as output format", BAD_FEATURE)
 
@@ -111,21 +113,6 @@ def _plain(value: Any) -> Any:
     if isinstance(value, bytes):
         return base64.b64encode(value).decode()
     return plain(value) if hasattr(value, "ListFields") else value
-
-
-def drawn(titles: Sequence[str], rows: Iterable[Sequence[str]]) -> Iterator[str]:
-    """Yield the lines of a table with centered titles and right-aligned cells."""
-    titles = [title.upper().replace("_", " ") for title in titles]
-    cells = [list(row) for row in rows]
-    widths = [max(len(row[i]) for row in [titles, *cells]) for i in range(len(titles))]
-    frame = "+" + "+".join("-" * (width + 2) for width in widths) + "+"
-    yield frame
-    yield ("|" + "|".join(f" {t:^{w}} " for t, w in zip(titles, widths, strict=True)) + "|")
-    yield frame
-    for row in cells:
-        yield "|" + "|".join(f" {cell.rjust(w)} " for cell, w in zip(row, widths, strict=True)) + "|"
-    if cells:
-        yield frame
 
 
 def header(answer: Any, args: argparse.Namespace) -> Iterator[str]:

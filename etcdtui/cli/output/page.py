@@ -2,22 +2,19 @@
 
 import math
 import os
-import re
 import shutil
 import sys
+import textwrap
 from collections.abc import Sequence
 from enum import StrEnum
 
-from etcdtui.cli.output.printing import can_redraw, print_error, width
+from rich.cells import cell_len
+
+from etcdtui.cli.output.printing import can_redraw, soft_wrapped
 from etcdtui.model.text import QUOTED, sanitize
 
 MAX_WIDTH = 110
 """Longer lines are hard to read."""
-_WORD = re.compile(rf"\s*(?P<word>(?:{QUOTED.pattern}|\S)+)")
-
-_SHELL_WORD = re.compile(r"""( *)((?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^ ])+)""")
-_CONTINUATION = 4
-"""The indent of the rows into which the terminal wraps a command."""
 
 
 class Style(StrEnum):
@@ -54,7 +51,7 @@ class Page:
 
     def command(self, text: str) -> None:
         """Add a command, which the terminal wraps between its words."""
-        self.verbatim(_padded(sanitize(text), 0, self.columns), Style.COMMAND)
+        self.verbatim(soft_wrapped(sanitize(text), self.columns), Style.COMMAND)
 
     def row(self, cells: Sequence[tuple[str, Style]], gap: int) -> None:
         """Add one line of padded cells."""
@@ -85,24 +82,22 @@ class Page:
         room = min(self.columns, MAX_WIDTH)
         start = " " * indent + (f"{sanitize(label)} " if label else "")
         margin = " " * (indent + 2 if label else indent)
-        lines = wrap(sanitize(text), room - width(start), room - len(margin))
+        lines = wrap(sanitize(text), room, start, margin)
 
         if max_lines and len(lines) > max_lines:
             # Wrap again, to leave room for the ellipsis.
-            lines = wrap(sanitize(text), room - width(start) - 1, room - len(margin) - 1)[:max_lines]
+            lines = wrap(sanitize(text), room - 1, start, margin)[:max_lines]
             lines[-1] += "…"
 
-        # Only a command is longer than a row.
-        indents = [width(start), *[len(margin)] * (len(lines) - 1)]
-        lines = [_padded(line, used, self.columns) for line, used in zip(lines, indents, strict=True)]
-
-        self._add(start + lines[0], self._paint(start, label_style) + self._highlight(lines[0], style))
-        for line in lines[1:]:
-            self._add(margin + line, margin + self._highlight(line, style))
+        for number, line in enumerate(lines):
+            head = margin if number else start
+            # Only a command is longer than a row.
+            rest = soft_wrapped(line.removeprefix(head), self.columns, cell_len(head))
+            self._add(head + rest, self._paint(head, label_style) + self._highlight(rest, style))
 
     def _add(self, plain: str, painted: str) -> None:
         self.lines.append(painted)
-        self.rows += max(1, math.ceil(width(plain) / self.columns))
+        self.rows += max(1, math.ceil(cell_len(plain) / self.columns))
 
     def _highlight(self, line: str, style: Style) -> str:
         painted = ""
@@ -128,38 +123,18 @@ def terminal_page() -> Page:
     return Page(shutil.get_terminal_size().columns, color=has_color())
 
 
-def print_wrapped_error(text: str) -> None:
-    """Like `print_error`, but a terminal wraps the line between its words."""
-    if sys.stderr.isatty():
-        text = _padded(sanitize(text), len("etcdtui: "), shutil.get_terminal_size().columns)
-    print_error(text)
+def wrap(text: str, room: int, start: str, margin: str) -> list[str]:
+    """Break a text into lines, the first after `start` and the others after `margin`.
 
-
-def _padded(text: str, used: int, columns: int) -> str:
-    """Add spaces, which a shell ignores, so that no word crosses the edge. The text begins at cell `used`."""
-    if used + width(text) <= columns:
-        return text
-
-    padded = ""
-    for space, word in _SHELL_WORD.findall(text):
-        column = (used + width(padded + space)) % columns
-        crosses_edge = column + width(word) > columns
-        if padded and crosses_edge and _CONTINUATION + width(word) <= columns:
-            padded += " " * (columns - column + _CONTINUATION)
-        padded += space + word
-    return padded
-
-
-def wrap(text: str, first_room: int, room: int) -> list[str]:
-    lines = [""]
-    for match in _WORD.finditer(text.strip()):
-        word = match["word"]
-        limit = first_room if len(lines) == 1 else room
-
-        if not lines[-1]:
-            lines[-1] = word
-        elif width(lines[-1] + match[0]) <= limit:
-            lines[-1] += match[0]
-        else:
-            lines.append(word)
-    return lines
+    A command in backticks stays whole. So does a long path or URL, which Rich would fold or cut.
+    """
+    glued = QUOTED.sub(lambda quoted: quoted[0].replace(" ", "\0"), text.strip())
+    lines = textwrap.wrap(
+        glued,
+        max(1, room),
+        initial_indent=start,
+        subsequent_indent=margin,
+        break_long_words=False,
+        break_on_hyphens=False,
+    )
+    return [line.replace("\0", " ") for line in lines] or [start]

@@ -2,16 +2,24 @@
 
 import contextlib
 import os
+import re
 import sys
-import unicodedata
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, TextIO
 
+from rich.cells import cell_len
 lazy import yaml
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import UsageError
 from etcdtui.model.text import sanitize
+
+_SHELL_WORD = re.compile(r"""( *)((?:(?<!\w)'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^ ])+)""")
+"""The spaces before a word, and the word with its quoted parts. An apostrophe starts no quote."""
+_CONTINUATION = 4
+"""The indent of the rows into which the terminal wraps a line."""
+
+cell_len("\N{HIRAGANA LETTER A}")  # imports the table of widths, before a worker prints an error
 
 
 class Prompts:
@@ -19,14 +27,55 @@ class Prompts:
     """Entered during a prompt, so that a running plan does not draw over the question."""
 
 
-def width(text: str) -> int:
-    """Return the width of a text in terminal cells."""
-    if text.isascii():
-        return len(text)
-    return sum(
-        0 if unicodedata.combining(ch) else 2 if unicodedata.east_asian_width(ch) in "WF" else 1
-        for ch in text
-    )
+def soft_wrapped(text: str, columns: int, used: int = 0) -> str:
+    """Add spaces, so that the terminal wraps a line between its words. The text begins at cell `used`.
+
+    Rich and textwrap would add line breaks. A shell ignores the spaces, so a command can still be copied.
+    """
+    if not columns or used + cell_len(text) <= columns:
+        return text
+
+    padded = ""
+    for space, word in _SHELL_WORD.findall(text):
+        column = (used + len(space)) % columns
+        crosses_edge = column + cell_len(word) > columns
+        if padded and crosses_edge and _CONTINUATION + cell_len(word) <= columns:
+            space += " " * (columns - column + _CONTINUATION)
+        padded += space + word
+        used += cell_len(space + word)
+    return padded
+
+
+def framed(
+    titles: Sequence[str],
+    rows: Iterable[Sequence[str]],
+    *,
+    right: bool = False,
+    max_padding: int | None = None,
+) -> str:
+    """Return a table in etcdctl's frame, with titles in upper case. It does not sanitize the cells.
+
+    Args:
+        right: whether to center the titles and to align the cells right, as etcdctl does.
+        max_padding: a wider cell is printed in full, but does not widen the other rows.
+    """
+    # prettytable cannot center only the titles, pads all rows to the longest key, and is much slower.
+    lines = [[title.upper() for title in titles], *rows]
+    columns = (map(cell_len, column) for column in zip(*lines, strict=True))
+    widths = [max(w for w in column if max_padding is None or w <= max_padding) for column in columns]
+    frame = "+" + "+".join("-" * (w + 2) for w in widths) + "+"
+
+    def draw(line: Sequence[str], share_before: float) -> str:
+        cells = []
+        for cell, width in zip(line, widths, strict=True):
+            padding = max(0, width - cell_len(cell))
+            before = int(padding * share_before)
+            cells.append(" " * before + cell + " " * (padding - before))
+        return f"| {' | '.join(cells)} |"
+
+    head = draw(lines[0], 0.5 if right else 0)
+    body = [draw(line, 1 if right else 0) for line in lines[1:]]
+    return "\n".join([frame, head, frame, *body, *([frame] if body else [])])
 
 
 def can_redraw(stream: TextIO) -> bool:
@@ -67,8 +116,11 @@ def progress_line() -> Iterator[Callable[[str], None]]:
 
 def print_error(text: str) -> None:
     """Print a line to stderr; ignore a closed stream."""
+    line = f"etcdtui: {sanitize(text)}"
+    with contextlib.suppress(OSError, ValueError):  # only a terminal has a size
+        line = soft_wrapped(line, os.get_terminal_size(sys.stderr.fileno()).columns)
     with suppress(OSError, ValueError):
-        print(f"etcdtui: {sanitize(text)}", file=sys.stderr, flush=True)
+        print(line, file=sys.stderr, flush=True)
 
 
 def manifests(objects: Iterable[Mapping[str, Any]]) -> str:

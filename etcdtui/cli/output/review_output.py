@@ -76,9 +76,7 @@ def format_review(
 def _wrapped(prefix: str, text: str, columns: int) -> list[str]:
     if not columns:
         return [prefix + text]
-    room = min(columns, MAX_WIDTH) - len(prefix)
-    first, *further = wrap(text, room, room)
-    return [prefix + first, *(" " * len(prefix) + line for line in further)]
+    return wrap(text, min(columns, MAX_WIDTH), prefix, " " * len(prefix))
 
 
 def _step_lines(plan: Plan, members: MemberNames, detail: Detail) -> Iterator[str]:

@@ -5,8 +5,10 @@ import sys
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
+from rich.cells import cell_len
+
 from etcdtui.cli.output.page import Page, Style, terminal_page
-from etcdtui.cli.output.printing import width
+from etcdtui.cli.output.printing import framed
 from etcdtui.model.text import plural
 from etcdtui.model.views.tables import SHORT_TITLES, Cell, ColumnLayout, rank_of
 
@@ -83,6 +85,7 @@ def print_text(args: argparse.Namespace, text: str) -> None:
 
 def add_table(page: Page, headings: Sequence[Heading], rows: Iterable[Row], *, wide: bool = False) -> None:
     """Add the columns that fit the page, or all of them if it is `wide`."""
+    # Rich's Table folds or cuts a value that does not fit, and takes half a minute for 100,000 keys.
     cells = [[_as_cell(cell) for cell in row] for row in rows]
     titles = [heading.title if wide else heading.short_title or heading.title for heading in headings]
     columns = [
@@ -113,7 +116,7 @@ class _Column:
         self.heading = heading
         self.title = title
         self.cells = cells
-        self.sizes = [width(cell.text) for cell in cells if cell.text]
+        self.sizes = [cell_len(cell.text) for cell in cells if cell.text]
         self.width = 0
         """0 if it has no place in the row."""
 
@@ -124,10 +127,10 @@ class _Column:
 
     def widest(self, limit: int = sys.maxsize) -> int:
         """Return the width for the title and for the values that are at most `limit` wide."""
-        return max([width(self.title), *(size for size in self.sizes if size <= limit)])
+        return max([cell_len(self.title), *(size for size in self.sizes if size <= limit)])
 
     def padded(self, text: str) -> str:
-        padding = " " * (self.width - width(text))
+        padding = " " * (self.width - cell_len(text))
         return padding + text if self.heading.right else text + padding
 
 
@@ -165,7 +168,7 @@ def _add_row(page: Page, columns: Sequence[_Column], number: int, gap: int, *, w
     for column in columns:
         text, tone = column.cells[number]
         style = _STYLES.get(tone, Style.PLAIN)
-        fits = wide or width(text) <= column.width
+        fits = wide or cell_len(text) <= column.width
         if column.width:
             inline.append((column.padded(text if fits else ""), style))
         if not fits and not column.heading.is_optional:
@@ -178,24 +181,3 @@ def _add_row(page: Page, columns: Sequence[_Column], number: int, gap: int, *, w
 
 def _as_cell(cell: Cell | str) -> Cell:
     return Cell(cell) if isinstance(cell, str) else cell
-
-
-def framed(titles: Sequence[str], rows: Iterable[Sequence[str]], *, max_padding: int | None = None) -> str:
-    """Return a table in etcdctl's format, with titles in upper case.
-
-    The cells must be sanitized, see `etcdtui.model.text.sanitize`.
-
-    Args:
-        max_padding: a wider cell is printed in full, but does not widen the other rows.
-    """
-    lines = [[title.upper() for title in titles], *(list(row) for row in rows)]
-    columns = (map(width, column) for column in zip(*lines, strict=True))
-    widths = [max(w for w in column if max_padding is None or w <= max_padding) for column in columns]
-    frame = "+" + "+".join("-" * (w + 2) for w in widths) + "+"
-
-    def draw(line: Sequence[str]) -> str:
-        cells = (f" {cell}{' ' * (w - width(cell))} " for cell, w in zip(line, widths, strict=True))
-        return "|" + "|".join(cells) + "|"
-
-    body = [draw(line) for line in lines[1:]]
-    return "\n".join([frame, draw(lines[0]), frame, *body, *([frame] if body else [])])
