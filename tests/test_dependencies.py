@@ -36,6 +36,16 @@ PRIVATE_NAMES = {
     "textual._xterm_parser:XTermParser": "_sequence_to_key_events",
     "textual.drivers.linux_driver:LinuxDriver": "_app _file _writer_thread",
     "textual.drivers._writer_thread:WriterThread": "_queue",
+    "textual.screen:Screen": "_compositor _compositor_refresh _set_dirty",
+    "textual._compositor:Compositor": "_dirty_regions render_strips",
+    "argparse:ArgumentParser": (
+        "_action_groups _actions _check_value _get_formatter _get_value _option_string_actions "
+        "_parse_optional _positionals _subparsers"
+    ),
+    "argparse:HelpFormatter": "_get_help_string",
+    "argparse:_ActionsContainer": "add_argument",
+    "argparse:_ArgumentGroup": "_group_actions",
+    "argparse:_SubParsersAction": "_choices_actions",
 }
 """The undocumented methods and attributes that etcdtui overrides or uses, by upstream class."""
 

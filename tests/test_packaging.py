@@ -50,7 +50,6 @@ def test_wheel_contains_data_files_and_entry_points(tmp_path: Path) -> None:
     assert printed.startswith(f"etcdtui {__version__} ({head[:8]}" if head else f"etcdtui {__version__}\n")
     for name in (
         "etcdtui/themes/dark.yaml",
-        "etcdtui/cli/completion/etcdtui.fish",
         "etcdtui/config.example.yaml",
     ):
         assert name in names

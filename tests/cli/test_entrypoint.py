@@ -13,8 +13,7 @@ import psutil
 import pytest
 
 from etcdtui.cli import main
-from etcdtui.cli.output.printing import width
-from etcdtui.cli.output.table import framed
+from etcdtui.cli.output.printing import framed
 from etcdtui.cli.parsing.action_arguments import options
 from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.cli.target import choose
@@ -36,7 +35,6 @@ def test_table_borders_match_etcdctl() -> None:
         "+----+------------+",
     ]
     assert framed(("a",), []).count("\n") == 2
-    assert width("é字") == 3
 
 
 def test_internal_error_prints_one_line_and_writes_a_crash_report(cli: Cli) -> None:

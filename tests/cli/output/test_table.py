@@ -4,9 +4,9 @@ import re
 
 from hypothesis import given
 from hypothesis import strategies as st
+from rich.cells import cell_len
 
 from etcdtui.cli.output.page import Page
-from etcdtui.cli.output.printing import width
 from etcdtui.cli.output.table import Heading, add_table
 from etcdtui.model.views.tables import Cell
 
@@ -51,4 +51,4 @@ def test_needed_values_are_whole_and_rows_fit(columns, rows):
     shown = lines(columns, rows=rows)
     for name, _, _, error in rows:
         assert all(any(value in line for line in shown) for value in (name, error))
-    assert all(width(line) <= columns for line in shown if not re.match("  (name|error): ", line))
+    assert all(cell_len(line) <= columns for line in shown if not re.match("  (name|error): ", line))

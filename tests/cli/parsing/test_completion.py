@@ -58,7 +58,8 @@ def test_completion_candidates_depend_on_the_position(home: Cli) -> None:
         "lease ": ["grant", "revoke", "timetolive", "list", "keep-alive"],
         "member list -w t": ["table"],
         "get --key": ["--keys-only", "--key"],
-        "nonsense ": [],
+        "-n etcd status p": ["prod"],
+        "status --context=p": ["--context=prod-eu"],
     }
     assert {line: candidates(home, line) for line in expected} == expected
 
@@ -76,8 +77,8 @@ def test_completion_imports_few_modules(home: Cli) -> None:
 
 
 ASK = {
-    "bash": "source <({me} completion bash); COMP_WORDS=(etcdtui status p) COMP_CWORD=2; _etcdtui; "
-    "echo ${{COMPREPLY[@]}}",
+    "bash": "source <({me} completion bash); COMP_LINE='etcdtui status p' COMP_POINT=16; "
+    "_python_argcomplete etcdtui; echo ${{COMPREPLY[@]}}",
     "fish": "{me} completion fish | source; complete -C 'etcdtui status p'",
 }
 
@@ -133,7 +134,7 @@ def test_kubectl_completes_the_plugin(home: Cli) -> None:
 def test_manual_page_has_every_command(cli: Cli) -> None:
     page = cli.here("man").stdout
     commands = next(a for a in build_parser()._actions if a.dest == "command").choices or ()
-    lacking = [name for name in commands if f"\\fB{name}".replace("-", r"\-") not in page]
+    lacking = [name for name in commands if f"\\fBetcdtui {name}".replace("-", r"\-") not in page]
     assert not lacking
     if shutil.which("man"):
         done = subprocess.run(
@@ -142,3 +143,5 @@ def test_manual_page_has_every_command(cli: Cli) -> None:
         )  # fmt: skip
         assert not done.stderr
         assert "EXIT" in done.stdout.upper()
+        assert "etcdtui launch --this-host" in done.stdout
+        assert done.stdout.count("--tls-secret NAME") == 1
