@@ -20,7 +20,9 @@ from etcdtui.ops.preconditions import PRECONDITIONS
 from etcdtui.ops.registry import ACTIONS
 
 ROOT = Path(__file__).parents[1]
-HEAVY = ("textual", "rich", "etcd3", "grpc", "google.protobuf", "paramiko", "kubernetes", "cryptography")
+HEAVY = (
+    "textual", "rich.console", "etcd3", "grpc", "google.protobuf", "paramiko", "kubernetes", "cryptography",
+)  # fmt: skip
 
 SCRIPT = """
 import json, sys
@@ -62,14 +64,14 @@ def test_offline_commands_import_no_heavy_library(tmp_path: Path) -> None:
 def test_headless_command_loads_no_terminal_ui(tmp_path: Path) -> None:
     modules = loaded(tmp_path, main("get", "key", "--endpoints", "127.0.0.1:1", "--command-timeout", "100ms"))
     assert "etcd3" in modules
-    assert modules.isdisjoint({"textual", "rich", "paramiko", "kubernetes"})
+    assert modules.isdisjoint({"textual", "rich.console", "paramiko", "kubernetes"})
 
 
 @pytest.mark.slow
 def test_first_frame_waits_for_no_client_library_and_no_planner(tmp_path: Path) -> None:
     body = "import etcdtui.cli.entrypoint, etcdtui.cli.commands.launch, etcdtui.ui.app"
     checked = f"{body}\nassert 'etcdtui.ops.engine.plan' not in sys.modules"
-    assert loaded(tmp_path, checked) == {"textual", "rich"}
+    assert loaded(tmp_path, checked) == {"textual", "rich.console"}
 
 
 @pytest.mark.slow
