@@ -15,7 +15,6 @@ import shutil
 import signal
 import stat
 import subprocess
-import tempfile
 import time
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import Future
@@ -346,29 +345,20 @@ def atomic_writer(path: Path, expected: int, *, cleans_up: bool = True) -> Itera
         if free < expected + _MIN_FREE_BYTES:
             reason = f"the snapshot needs {si_bytes(expected)}, and {si_bytes(free)} are free"
             raise SnapshotError(f"{path.parent}: {reason}", "free some space, or choose another directory")
-        # Use a unique name, because another job may write to the same path.
-        handle, name = tempfile.mkstemp(".part", _PARTIAL_PREFIX, path.parent)
-        part = Path(name)
-        try:
-            with os.fdopen(handle, "wb") as stream, Tasks("") as tasks:
-                # Some file systems have no locks.
-                with suppress(OSError):
-                    fcntl.flock(stream, fcntl.LOCK_EX)
-                syncs: list[Future[None]] = []
+        with paths.replacing(path, prefix=_PARTIAL_PREFIX, suffix=".part") as stream, Tasks("") as tasks:
+            # Some file systems have no locks.
+            with suppress(OSError):
+                fcntl.flock(stream, fcntl.LOCK_EX)
+            syncs: list[Future[None]] = []
 
-                def start_sync() -> None:
-                    if not syncs or syncs[-1].done():
-                        syncs.append(tasks.submit("fsync", lambda: os.fsync(handle)))
+            def start_sync() -> None:
+                if not syncs or syncs[-1].done():
+                    syncs.append(tasks.submit("fsync", lambda: os.fsync(stream.fileno())))
 
-                yield _writer(stream, path, expected, start_sync)
-                stream.flush()
-                for sync in syncs:
-                    # fsync reports a disk error only once, so check every call.
-                    sync.result()
-                os.fsync(stream.fileno())
-                part.replace(path)
-        finally:
-            part.unlink(missing_ok=True)
+            yield _writer(stream, path, expected, start_sync)
+            for sync in syncs:
+                # fsync reports a disk error only once, so check every call.
+                sync.result()
         sync_directory(path.parent)
     except OSError as error:
         raise SnapshotError(f"{error.filename or path}: {error.strerror}: no snapshot was saved") from None
