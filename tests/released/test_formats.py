@@ -43,7 +43,7 @@ def test_last_seen_record_in_a_newer_format_is_reported() -> None:
 
 
 def test_backup_state_is_read_in_format_1_and_ignored_in_a_newer_one() -> None:
-    file = state_file("prod")
+    file = state_file("prod").path
     file.parent.mkdir(parents=True)
     file.write_text('{"format": 1, "saved_at": 1700000000.5, "trouble": "the storage is full"}')
     assert last_state("prod", 3600) == BackupState(3600, 1700000000.5, "the storage is full")

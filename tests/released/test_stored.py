@@ -5,7 +5,7 @@ import shutil
 import zlib
 from base64 import b64decode
 from contextlib import closing
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from pathlib import Path
 from types import SimpleNamespace
 from unittest.mock import MagicMock
@@ -83,16 +83,21 @@ def test_record_of_held_data_equals_what_etcd_reported(release):
     file = paths.of_profile("held", state.name, ".json")
     file.parent.mkdir(parents=True)
     revisions = {header["member_id"]: header["revision"] for header in headers}
-    intact = held_before.HeldBefore(headers[0]["cluster_id"], revisions, zlib.crc32(b"a"))
+    intact = held_before.HeldBefore(
+        headers[0]["cluster_id"], revisions, zlib.crc32(b"a"), 0, (), {}, "a boot"
+    )
     shutil.copy(release / "held-intact.json", file)
     assert held_before.load(state) == intact
     lost = read(shutil.copy(release / "held-lost.json", file))
     assert lost["lost_at"] and lost["leadership"]
-    assert held_before.load(state) == intact._replace(
-        lost_at=lost["lost_at"], leadership=tuple(lost["leadership"]), keepers={"n3": headers[2]["revision"]}
+    assert held_before.load(state) == replace(
+        intact,
+        lost_at=lost["lost_at"],
+        leadership=tuple(lost["leadership"]),
+        keepers={"n3": headers[2]["revision"]},
     )
     file.write_text(json.dumps({**lost, "format": 2}))
-    assert held_before.load(state) == held_before.HeldBefore()
+    assert held_before.load(state) == held_before.NOTHING_HELD
 
 
 @pytest.mark.parametrize("release", RELEASES[5:-1], ids=lambda path: path.name)
