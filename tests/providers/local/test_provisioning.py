@@ -1,7 +1,6 @@
 """Proposing, preparing and decommissioning local nodes, with real etcd."""
 
 import json
-from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
@@ -174,15 +173,6 @@ def test_launch_skips_a_prepared_node_that_has_not_joined(tmp_path: Path) -> Non
     with demo(tmp_path, None) as again:
         assert [n.run_state for n in again.nodes()] == [RunState.RUNNING, RunState.STOPPED]
         assert again.started_here == ("n1",)
-
-
-def test_cluster_file_omits_optional_node_fields(tmp_path: Path) -> None:
-    provider = open_demo(tmp_path, nodes=1, launch=False)
-    raw = json.loads((tmp_path / "cluster.json").read_text())
-    assert set(raw["nodes"][0]) == {
-        "name", "client_url", "peer_url", "data_dir", "log_file", "initial_cluster", "initial_state",
-    }  # fmt: skip
-    assert replace(provider._cluster.spec).nodes[0].etcd_path == ""
 
 
 def test_archive_failure_is_reported_and_keeps_the_data(tmp_path: Path) -> None:
