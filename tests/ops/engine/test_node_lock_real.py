@@ -24,7 +24,7 @@ from etcdtui.ops.engine.lock import holder_of
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.providers.local.provider import LocalProvider
 plan = Plan("x", "restore", "restore a snapshot", "demo", None, ())
-LocalProvider(Path(sys.argv[1])).lock_nodes(holder_of(plan).encode().decode())
+lock = LocalProvider(Path(sys.argv[1])).locking.lock_nodes(holder_of(plan).encode().decode())
 print("held", flush=True)
 time.sleep(60)
 """
