@@ -7,6 +7,8 @@ import sqlite3
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
+import google_crc32c
+
 from etcdtui.debug_log import suppress
 from etcdtui.etcd.salvage import requests
 from etcdtui.etcd.salvage.position import LogPosition
@@ -21,7 +23,6 @@ from etcdtui.etcd.storage.wal import (
     REMOVE_MEMBER,
     SNAPSHOT,
     STATE,
-    crc32c,
 )
 from etcdtui.model.state.space import WAL_SEGMENT_BYTES
 from etcdtui.model.wire import decode
@@ -214,7 +215,6 @@ class Wal:
 
 def _records(descriptor: int, size: int) -> Iterator[tuple[int, bytes, int]]:
     """Yield the type, data and end offset of each record. The type is 0 for a damaged part."""
-    extend = crc32c()
     at = 0
     checksum = 0
     while at < size:
@@ -222,7 +222,7 @@ def _records(descriptor: int, size: int) -> Iterator[tuple[int, bytes, int]]:
             kind, stored, data, length = frame
             at += length
             # Each checksum continues the previous one, so only the first record after damage is unverifiable.
-            yield kind if kind == CRC or extend(checksum, data) == stored else 0, data, at
+            yield kind if kind == CRC or google_crc32c.extend(checksum, data) == stored else 0, data, at
             checksum = stored
             continue
         block = _read(descriptor, at + 8, _SEARCH_BYTES + 8)

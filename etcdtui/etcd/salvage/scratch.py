@@ -13,6 +13,8 @@ from itertools import chain
 from pathlib import Path
 from typing import BinaryIO, NamedTuple
 
+import google_crc32c
+
 from etcdtui.errors import NodeError
 from etcdtui.etcd.exit_reason import exit_reason
 from etcdtui.etcd.storage import wal
@@ -117,11 +119,11 @@ def _write_wal(
     """Write a WAL file with a cluster ID and a member ID, and return the number of its entries."""
     cluster, member = ids
     first, term = (start.raft_index, start.raft_term) if start else (0, 1)
-    checksum, extend, index = 0, wal.crc32c(), first
+    checksum, index = 0, first
 
     def write(kind: int, data: bytes) -> None:
         nonlocal checksum
-        checksum = extend(checksum, data)
+        checksum = google_crc32c.extend(checksum, data)
         stream.write(wal.frame_of(kind, data, checksum))
 
     write(wal.CRC, b"")

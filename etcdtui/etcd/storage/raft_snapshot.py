@@ -9,7 +9,8 @@ from itertools import islice
 from pathlib import Path
 from typing import NamedTuple
 
-from etcdtui.etcd.storage.wal import crc32c
+import google_crc32c
+
 from etcdtui.etcd.v2_store import V2Store
 from etcdtui.model.wire import decode, encode, fields
 
@@ -36,7 +37,7 @@ class RaftSnapshot(NamedTuple):
     def to_bytes(self) -> bytes:
         metadata = encode((1, self.conf_state), (2, self.raft_index), (3, self.raft_term))
         snapshot = encode((1, json.dumps(self.store, separators=(",", ":")).encode()), (2, metadata))
-        return encode((1, crc32c()(0, snapshot)), (2, snapshot))
+        return encode((1, google_crc32c.value(snapshot)), (2, snapshot))
 
     def with_keys_of(self, other: V2Store) -> RaftSnapshot:
         """Return the members of this snapshot with the keys, users and v2 index of another store."""
@@ -56,7 +57,7 @@ def parse_snapshot(content: bytes) -> RaftSnapshot:
     """Parse a file. Raises ValueError if it is damaged."""
     try:
         outer = {number: value for number, _, value in islice(fields(content), 2)}
-        if crc32c()(0, outer[2]) != outer.get(1, 0):
+        if google_crc32c.value(outer[2]) != outer.get(1, 0):
             raise ValueError("its checksum is wrong")
         snapshot = decode(outer[2])
         metadata = decode(snapshot[2])

@@ -10,7 +10,7 @@ which the SHA-256 does not: a snapshot of a corrupt database has a valid checksu
 
 import struct
 from array import array
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 import google_crc32c
@@ -31,8 +31,7 @@ _NO_FILE = File(lambda _parts: (), "the database", 0)
 class Contents(NamedTuple):
     """The figures of ``etcdutl snapshot status``."""
 
-    hash: int | None
-    """None if the package google-crc32c lacks its C extension."""
+    hash: int
     revision: int
     """The highest revision in the key bucket; 0 if it is empty."""
     entries: int
@@ -57,12 +56,6 @@ class DatabaseHash:
     """Consumes a database in chunks. The snapshot's checksum may follow the database."""
 
     def __init__(self) -> None:
-        # The package's pure-Python code is too slow for a database.
-        self._can_hash = google_crc32c.implementation == "c"
-        self._hash: Callable[[bytes], int] = google_crc32c.value if self._can_hash else lambda _data: 0
-        self._extend: Callable[[int, bytes], int] = (
-            google_crc32c.extend if self._can_hash else lambda _hash, _data: 0
-        )
         self._buffer = bytearray()
         self._page_size = self._root = self._page_count = 0
         self._bucket_pages: dict[int, bytes] = {}
@@ -150,7 +143,9 @@ class DatabaseHash:
         if not at < first_key <= last_key + key_size + value_size <= end:
             return _Leaf()
         records = bytes(data[first_key : last_key + key_size + value_size])
-        return _Leaf(self._hash(records), len(records), count, int.from_bytes(data[last_key : last_key + 8]))
+        return _Leaf(
+            google_crc32c.value(records), len(records), count, int.from_bytes(data[last_key : last_key + 8])
+        )
 
     # -- pages in tree order ---------------------------------------------------------------
 
@@ -160,13 +155,13 @@ class DatabaseHash:
             if page is None:
                 return None
             for name, header, _ in Tree(_NO_FILE, self._page_size, 0, page).items():
-                crc = self._combine(crc, self._hash(name), len(name))
+                crc = self._combine(crc, google_crc32c.value(name), len(name))
                 for leaf in self._bucket_leaves(header):
                     crc = self._combine(crc, leaf.hash, leaf.length)
                     entries += leaf.records
                     if name == b"key":
                         revision = max(revision, leaf.revision)
-        return Contents(crc if self._can_hash else None, revision, entries)
+        return Contents(crc, revision, entries)
 
     def _bucket_leaves(self, header: bytes) -> Iterator[_Leaf]:
         """Yield the leaves of a bucket. A small bucket has its only page inline, after the header."""
@@ -194,4 +189,5 @@ class DatabaseHash:
     def _combine(self, first: int, second: int, second_length: int) -> int:
         """Return the CRC of two concatenated byte strings, given the CRC of each."""
         # `extend` inverts the bits before and afterwards. Without that, zeros only shift the first CRC.
-        return self._extend(first ^ _ALL_BITS, bytes(second_length)) ^ _ALL_BITS ^ second
+        shifted: int = google_crc32c.extend(first ^ _ALL_BITS, bytes(second_length)) ^ _ALL_BITS
+        return shifted ^ second

@@ -5,7 +5,7 @@ A WAL file is a sequence of frames. Each frame has an 8-byte length, a protobuf 
 
 import re
 import struct
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from itertools import islice, pairwise
 from typing import NamedTuple
 
@@ -105,7 +105,8 @@ def _has_wrong_last_checksum(file: File, frames: list[_Frame]) -> bool:
     if len(frames) < 2 or frames[-1].kind == CRC:
         return False
     previous, last = frames[-2:]
-    return crc32c()(previous.checksum, file.read(*last.data_range)) != last.checksum
+    checksum: int = google_crc32c.extend(previous.checksum, file.read(*last.data_range))
+    return checksum != last.checksum
 
 
 def _start_of_last_frames(file: File) -> int:
@@ -139,7 +140,7 @@ def commit_record(file: File, name: str, committed: int) -> CommitRecord | None:
     terms = (integer_fields(frame.data).get(1, 0) for frame in frames if frame.kind == STATE)
     term = max([log[index].get(2, 0), *terms])
     state = wire.encode((1, term), (3, index))
-    frame = frame_of(STATE, state, crc32c()(last.checksum, state))
+    frame = frame_of(STATE, state, google_crc32c.extend(last.checksum, state))
     return CommitRecord(name, last.end, frame + bytes(8), index)
 
 
@@ -279,7 +280,7 @@ def _complete_frames(file: File, at: int) -> Iterator[_Frame]:
             checksum is not None
             and frame.kind != CRC
             and _lacks_a_sector(file, at)
-            and crc32c()(checksum, file.read(*frame.data_range)) != frame.checksum
+            and google_crc32c.extend(checksum, file.read(*frame.data_range)) != frame.checksum
         ):
             return
         yield frame
@@ -353,9 +354,3 @@ def integer_fields(data: bytes) -> dict[int, int]:
     while at < len(data) and data[at] & 7 == 0:
         fields[data[at] >> 3], at = _varint(data, at + 1)
     return fields
-
-
-def crc32c() -> Callable[[int, bytes], int]:
-    """Return a function that extends a CRC-32C."""
-    extend: Callable[[int, bytes], int] = google_crc32c.extend
-    return extend

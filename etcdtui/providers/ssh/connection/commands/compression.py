@@ -1,14 +1,13 @@
-"""Compresses a file for its upload, with zstd if it is installed.
+"""Compresses a file for its upload, with zstd if the host has it.
 
 gzip takes several times as much CPU time on both ends, so simultaneous uploads share its blocks.
 """
 
 import gzip
 import os
-import shutil
-import subprocess
 import threading
 from collections.abc import Generator
+from compression import zstd
 from functools import lru_cache, partial
 from typing import BinaryIO
 
@@ -18,6 +17,10 @@ _BLOCK = 1 << 20
 _SHARED_BLOCKS = 24
 """An upload that is further behind the others compresses its blocks itself."""
 _CHUNK = 256 << 10
+_ZSTD_OPTIONS: dict[int, int] = {
+    zstd.CompressionParameter.compression_level: 1,
+    zstd.CompressionParameter.checksum_flag: 1,
+}
 Blocks = Generator[tuple[int, bytes]]
 """The number of bytes of the file that have been read so far, and the next bytes to send."""
 
@@ -26,7 +29,7 @@ def useful_tools(file: BinaryIO, size: int) -> tuple[str, ...]:
     """Return the tools whose format is worth sending, the best one first."""
     if not is_compressible(partial(os.pread, file.fileno()), size):
         return ()
-    return ("zstd", "gzip") if shutil.which("zstd") else ("gzip",)
+    return ("zstd", "gzip")
 
 
 def blocks_for(tool: str, file: BinaryIO) -> Blocks:
@@ -40,16 +43,10 @@ def _plain_blocks(file: BinaryIO) -> Blocks:
 
 
 def _zstd_blocks(file: BinaryIO) -> Blocks:
-    argv = ["zstd", "-1", "-c"]
-    # In its own session, it does not get the Ctrl+C that only asks a plan to stop. It exits with its pipe.
-    with subprocess.Popen(
-        argv, stdin=file, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, start_new_session=True
-    ) as zstd:
-        while zstd.stdout and (data := os.read(zstd.stdout.fileno(), _CHUNK)):
-            # The process shares the position in the file.
-            yield os.lseek(file.fileno(), 0, os.SEEK_CUR), data
-    if zstd.returncode:
-        raise OSError(f"zstd on this machine exited with code {zstd.returncode}")
+    compressor = zstd.ZstdCompressor(options=_ZSTD_OPTIONS)
+    for position, data in _plain_blocks(file):
+        yield position, compressor.compress(data)
+    yield file.tell(), compressor.flush()
 
 
 class _Block:
