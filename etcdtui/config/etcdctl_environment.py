@@ -2,19 +2,17 @@
 
 import csv
 import os
-import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from etcdtui.config.profiles import endpoint, split_user
 from etcdtui.errors import UsageError
+from etcdtui.model.durations import go_nanoseconds
 from etcdtui.model.text import sanitize
 
 COMMAND_TIMEOUT = 5.0
 """etcdctl's default command timeout in seconds (``etcdctl/ctlv3/ctl.go``)."""
 
-_UNITS = {"ns": 1e-9, "us": 1e-6, "µs": 1e-6, "μs": 1e-6, "ms": 1e-3, "s": 1.0, "m": 60.0, "h": 3600.0}
-_DURATION_PART = re.compile(r"(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h)")
 # These are exactly the values that Go's strconv.ParseBool accepts.
 TRUE = ("1", "t", "T", "TRUE", "true", "True")
 FALSE = ("0", "f", "F", "FALSE", "false", "False")
@@ -67,13 +65,10 @@ def go_duration(text: str) -> float:
 
     Raises ValueError if the duration is negative or invalid. Go requires a unit.
     """
-    if text in ("0", "+0"):
-        return 0.0
-    body = text.removeprefix("+")
-    parts = _DURATION_PART.findall(body)
-    if not parts or "".join(number + unit for number, unit in parts) != body:
+    nanoseconds = go_nanoseconds(text)
+    if nanoseconds is None:
         raise ValueError(text)
-    return sum(float(number) * _UNITS[unit] for number, unit in parts)
+    return nanoseconds / 10**9
 
 
 def _endpoints(value: str) -> tuple[str, ...]:

@@ -35,6 +35,7 @@ from etcdtui.config.profiles import (
 from etcdtui.config.remote import HostTls, KubeProfile, SshHost, SshProfile
 from etcdtui.config.yaml_tree import Tree, did_you_mean
 from etcdtui.errors import ConfigError
+from etcdtui.model.durations import parse_duration
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.column_choice import STATUS_COLUMN_KEYS, is_column
 from etcdtui.paths import install_command
@@ -258,7 +259,8 @@ def _change_lock(tree: Tree) -> ChangeLock:
 
 
 _DESTINATION_EXPECTED = "an address such as s3://bucket/folder/, or a directory"
-_SECONDS_PER_UNIT = {"m": 60, "h": 3600, "d": 86_400}
+_MAX_SECONDS = 99_999 * 86_400
+"""A thread cannot wait much longer."""
 
 
 def _snapshots(tree: Tree) -> Snapshots:
@@ -267,13 +269,14 @@ def _snapshots(tree: Tree) -> Snapshots:
     every = tree.text("every", "a time such as 6h")
     # A variable can hold the whole address, so expand it before checking for a scheme.
     to = tree.expand("to", to)
-    span = re.fullmatch(r"(\d{1,5})([mhd])", every)
-    if every and (span is None or not int(span[1])):
+    seconds = parse_duration(every) or 0.0
+    is_whole_minutes = every[-1:].isalpha() and seconds % 60 == 0
+    if every and not (is_whole_minutes and 0 < seconds <= _MAX_SECONDS):
         tree.fail("expected a time such as 30m, 6h or 1d", name="every")
     return Snapshots(
         to=to if not to or "://" in to else str(tree.path("to")),
         keep=tree.integer("keep", 1, 10_000) or 0,
-        every=int(span[1]) * _SECONDS_PER_UNIT[span[2]] if span else 0.0,
+        every=seconds,
         recipient=tree.text("recipient", "an age or SSH public key"),
     )
 
@@ -312,10 +315,10 @@ def _alert_durations(tree: Tree) -> tuple[tuple[str, float], ...]:
 
     durations = []
     for check, (_, node) in tree.items.items():
-        span = re.fullmatch(r"(\d{1,5})([smhd]?)", node.value) if isinstance(node.value, str) else None
-        if span is None:
+        seconds = parse_duration(node.value) if isinstance(node.value, str) else None
+        if seconds is None or seconds > _MAX_SECONDS:
             tree.fail(f"expected {expected}", name=check)
-        durations.append((check, float(span[1]) * _SECONDS_PER_UNIT.get(span[2], 1)))
+        durations.append((check, seconds))
     return tuple(durations)
 
 

@@ -11,6 +11,7 @@ from urllib.parse import urlsplit
 from etcdtui.errors import ConfigError
 from etcdtui.model.cluster import DEFAULT_TIMEOUT
 from etcdtui.model.cluster_names import shorten
+from etcdtui.model.durations import parse_duration
 
 DEMO = "demo"
 """Name of the built-in profile for the local cluster that ``etcdtui demo`` starts."""
@@ -221,8 +222,6 @@ class Config(NamedTuple):
     errors: Mapping[str, ConfigError] = MappingProxyType({})
 
 
-_SPAN = re.compile(r"(\d+(?:\.\d+)?|\.\d+)\s*(ms|s|m|)")
-_UNITS = {"ms": 0.001, "s": 1.0, "m": 60.0, "": 1.0}
 MIN_SPAN = 0.1
 MAX_SPAN = 3600.0
 MAX_NODES = 9
@@ -236,8 +235,7 @@ def seconds(text: str) -> float:
 
     Raises ValueError if the text is invalid, below 0.1 s or above one hour.
     """
-    match = _SPAN.fullmatch(text.strip())
-    span = float(match[1]) * _UNITS[match[2]] if match else 0.0
+    span = parse_duration(text.strip()) or 0.0
     if span < MIN_SPAN:
         raise ValueError(SPAN_EXPECTED)
     if span > MAX_SPAN:

@@ -2,19 +2,36 @@
 
 import re
 
+import durationpy
+
 _UNITS = {"week": 604_800, "day": 86_400, "hour": 3600, "minute": 60, "second": 1}
-_SUFFIXES = {"ms": 0.001} | {unit[0]: size for unit, size in _UNITS.items()}
-_NUMBER = r"\d{1,19}(?:\.\d+)?"
-_PART = rf"({_NUMBER})\s*({'|'.join(_SUFFIXES)})\s*"
+_NUMBER = re.compile(r"\d{1,19}(\.\d+)?|\.\d+")
+_SPACED_UNIT = re.compile(r" ?([a-z]+) ?")
 
 
 def parse_duration(text: str) -> float | None:
-    """Return the seconds of a text such as ``90``, ``1w`` or ``1h30m``; None if it is invalid."""
-    if re.fullmatch(_NUMBER, text):
+    """Return the seconds of a text such as ``90``, ``1w`` or ``1h 30m``; None if it is invalid."""
+    if _NUMBER.fullmatch(text):
         return float(text)
-    if not re.fullmatch(f"(?:{_PART})+", text):
+    return _seconds(_SPACED_UNIT.sub(r"\1", text))
+
+
+def go_nanoseconds(text: str) -> int | None:
+    """Parse a duration for etcd or etcdctl, which need a unit of at most hours; None if it is invalid."""
+    seconds = _seconds(text)
+    if seconds is None or re.search("[dwy]", text):
         return None
-    return sum(float(number) * _SUFFIXES[unit] for number, unit in re.findall(_PART, text))
+    return round(seconds * 10**6) * 1000
+
+
+def _seconds(text: str) -> float | None:
+    # The library would take a mistyped 5mm for five months.
+    if text.startswith("-") or "mm" in text:
+        return None
+    try:
+        return durationpy.from_str(text).total_seconds()
+    except durationpy.DurationError:
+        return None
 
 
 def spell_duration(seconds: float) -> str:

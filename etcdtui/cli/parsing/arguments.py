@@ -17,6 +17,7 @@ from etcdtui.cli.parsing.help import (
 )
 from etcdtui.config import profiles
 from etcdtui.errors import UsageError
+from etcdtui.model.durations import parse_duration
 from etcdtui.model.text import as_sentence
 from etcdtui.renamed import current_name_of
 lazy from etcdtui.cli.consent import parse_checks
@@ -200,8 +201,7 @@ def add_deadline(command: argparse._ActionsContainer, help_text: str) -> None:
 
 def span(text: str) -> float:
     """Parse a duration of any length, such as 90, 5m or 2h, for argparse."""
-    match = re.fullmatch(r"(\d+(?:\.\d+)?)(ms|s|m|h|)", text)
-    seconds = float(match[1]) * {"ms": 0.001, "s": 1, "": 1, "m": 60, "h": 3600}[match[2]] if match else 0
+    seconds = parse_duration(text)
     if not seconds:
         raise argparse.ArgumentTypeError(f"expected a duration such as 90, 5m or 2h, got {text!r}")
     return seconds

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from urllib.parse import urlsplit
 
+from etcdtui.model.durations import go_nanoseconds
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, parse_flags
 from etcdtui.model.settings.config_file import load, load_or_empty, of_file, settings_of
 from etcdtui.model.settings.environment import parse_variables
@@ -26,7 +27,6 @@ _HOST_IN_URL = re.compile(r"(?<=://)(\[[^\]]*\]|[^:,/\s]+)")
 _LISTENERS = ("listen-peer-urls", "listen-client-urls", "listen-client-http-urls", "listen-metrics-urls")
 _CHOICES = {"auto-compaction-mode": ("periodic", "revision"), "initial-cluster-state": ("new", "existing")}
 _INTEGER = re.compile(r"[+-]?(\d[\d_]*|0[xX][\da-fA-F]+)")
-GO_DURATION = re.compile(r"(\d*\.?\d+(ns|us|µs|ms|s|m|h))+")
 _UNRESOLVED = re.compile(r"[$`]")
 ReadFile = Callable[[str], str]
 """Returns the text of a file on the node, or an empty string if it cannot be read."""
@@ -138,7 +138,7 @@ def startup_problems(settings: MemberSettings) -> Iterator[SettingProblem]:
         if name in values and not _INTEGER.fullmatch(values[name].value):
             yield SettingProblem.of(values[name], "is not an integer")
     retention = values.get("auto-compaction-retention")
-    if retention and not (retention.value.isdecimal() or GO_DURATION.fullmatch(retention.value or "0s")):
+    if retention and not retention.value.isdecimal() and go_nanoseconds(retention.value or "0") is None:
         yield SettingProblem.of(retention, "is neither a number nor a duration such as 72h")
     for name, choices in _CHOICES.items():
         if settings.get(name) not in ("", *choices):

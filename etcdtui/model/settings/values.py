@@ -6,7 +6,8 @@ from collections.abc import Container, Iterator
 from dataclasses import replace
 
 from etcdtui.errors import UsageError
-from etcdtui.model.settings.effective import GO_DURATION, split_urls, startup_problems
+from etcdtui.model.durations import go_nanoseconds
+from etcdtui.model.settings.effective import split_urls, startup_problems
 from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.setting import FILE_KEYS, Changes, Setting
 from etcdtui.model.settings.versions import is_version_specific, refused
@@ -68,15 +69,6 @@ _PROTECTED = {
         "is not supported by etcdtui", "edit it manually"),
 }  # fmt: skip
 _SIZE = re.compile(r"(\d{1,19}(?:\.\d+)?)(?:([kmgt])(i?))?b?", re.IGNORECASE | re.ASCII)
-_NANOSECONDS = {
-    "ns": 1,
-    "us": 10**3,
-    "µs": 10**3,
-    "ms": 10**6,
-    "s": 10**9,
-    "m": 60 * 10**9,
-    "h": 3600 * 10**9,
-}
 _BOOLEANS = {"true": "true", "1": "true", "t": "true", "false": "false", "0": "false", "f": "false"}
 _EXAMPLES = {
     "size": "a size such as 8GiB, 500MB or 1048576", "milliseconds": "milliseconds, such as 1000 or 1s",
@@ -155,12 +147,13 @@ def _normalized(name: str, text: str) -> str | None:
         # Go would read a leading zero as octal.
         return str(int(text))
     if kind == "milliseconds":
-        return str(_nanoseconds(text) // 10**6) if GO_DURATION.fullmatch(text) else None
+        nanoseconds = go_nanoseconds(text)
+        return None if nanoseconds is None else str(nanoseconds // 10**6)
     if kind == "boolean":
         return _BOOLEANS.get(text.lower())
     is_valid: object
     if kind == "duration" or name == RETENTION:
-        is_valid = GO_DURATION.fullmatch(text) or text == "0" or (name == RETENTION and text.isdecimal())
+        is_valid = go_nanoseconds(text) is not None or (name == RETENTION and text.isdecimal())
     elif kind in ("text", "list"):
         is_valid = re.fullmatch(r"[\w./:,=+@*\[\]-]+", text)
         is_valid = is_valid and re.fullmatch(_FORMS.get(name, (".*",))[0], text)
@@ -169,14 +162,9 @@ def _normalized(name: str, text: str) -> str | None:
     return text if is_valid else None
 
 
-def _nanoseconds(duration: str) -> int:
-    parts = re.findall(r"(\d*\.?\d+)(ns|us|µs|ms|s|m|h)", duration)
-    return sum(round(float(number) * _NANOSECONDS[unit]) for number, unit in parts)
-
-
 def seconds_of(duration: str) -> float:
     """Return the length of a Go duration; 0 for any other text."""
-    return _nanoseconds(duration) / _NANOSECONDS["s"]
+    return (go_nanoseconds(duration) or 0) / 10**9
 
 
 def is_same(name: str, first: str | None, second: str | None) -> bool:
@@ -188,8 +176,8 @@ def is_same(name: str, first: str | None, second: str | None) -> bool:
             return set(split_urls(text))
         if TYPES.get(name) == "duration" and text.isdecimal():
             return int(text)
-        if (TYPES.get(name) == "duration" or name == RETENTION) and GO_DURATION.fullmatch(text):
-            return _nanoseconds(text)
+        if (TYPES.get(name) == "duration" or name == RETENTION) and go_nanoseconds(text) is not None:
+            return go_nanoseconds(text)
         return _normalized(name, text) or text
 
     return first == second if first is None or second is None else canonical(first) == canonical(second)
@@ -198,7 +186,7 @@ def is_same(name: str, first: str | None, second: str | None) -> bool:
 def file_values(changes: Changes, present: Container[str]) -> dict[str, object]:
     """Return changes with the types that a configuration file needs. It has the settings in `present`."""
     convert = {
-        "size": int, "number": int, "milliseconds": int, "duration": _nanoseconds,
+        "size": int, "number": int, "milliseconds": int, "duration": go_nanoseconds,
         "boolean": lambda text: text == "true", "list": lambda text: text.split(","),
     }  # fmt: skip
     values: dict[str, object] = {

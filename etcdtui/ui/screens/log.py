@@ -19,6 +19,7 @@ from textual.strip import Strip
 from textual.widgets import Input, Static
 
 from etcdtui.errors import UsageError
+from etcdtui.model.durations import parse_duration
 from etcdtui.model.monitoring.log_line import is_event, is_warning, read_line, stamp_of
 from etcdtui.model.text import has_words, sanitize
 from etcdtui.ui.console import AboutMember
@@ -30,8 +31,6 @@ from etcdtui.ui.widgets.waits import Wait
 
 EXAMPLES = "14:05, 2026-11-25 14:05 or -30m"
 _TYPED = re.compile(r"(?:(\d{4}-\d\d-\d\d)[ T]?)?(?:(\d\d?):(\d\d)(?::(\d\d))?)?")
-_AGO = re.compile(r"-(\d{1,6})([smhd])")
-_UNITS = {"s": 1, "m": 60, "h": 3600, "d": 86400}
 _FORMAT = "%Y-%m-%d %H:%M:%S"
 
 
@@ -45,16 +44,17 @@ def parse_time(text: str, newest: str) -> str:
     """
     typed = text.strip()
     last = datetime.strptime(newest, _FORMAT) if newest else datetime.now()
-    if ago := _AGO.fullmatch(typed):
-        return (last - timedelta(seconds=int(ago[1]) * _UNITS[ago[2]])).strftime(_FORMAT)
+    ago = parse_duration(typed[1:]) if typed.startswith("-") and typed[-1].isalpha() else None
     match = _TYPED.fullmatch(typed)
     try:
+        if ago is not None:
+            return (last - timedelta(seconds=ago)).strftime(_FORMAT)
         if match is None or not typed:
             raise ValueError
         day, hour, minute, second = match.groups()
         clock = f"{int(hour or 0):02}:{minute or '00'}:{second or '00'}"
         moment = datetime.strptime(f"{day or last.date()} {clock}", _FORMAT)
-    except ValueError:
+    except ValueError, OverflowError:
         raise UsageError(f"invalid time {sanitize(text, 30)!r}", f"use {EXAMPLES}") from None
     if not day and moment > last:
         moment -= timedelta(days=1)

@@ -9,6 +9,7 @@ from functools import partial
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.model.cluster import RunState
+from etcdtui.model.durations import parse_duration
 from etcdtui.model.settings.arguments import changed_flags, parse_flags
 from etcdtui.model.settings.effective import ReadFile
 from etcdtui.model.settings.environment import of_environment, parse_environment_file, parse_variables
@@ -58,7 +59,6 @@ UNIT_START_TIMEOUT = 3600
 """Seconds that systemd waits for an etcd that etcdtui has started to become ready."""
 _STOP_UNIT_AND = Script('unit=$1; shift; systemctl stop --no-block "$unit" && "$@"', optional="systemctl")
 _HAS_EXEC_START = re.compile(r"^[ \t]*ExecStart[ \t]*=", re.MULTILINE)
-_UNITS = {"us": 1e-6, "ms": 1e-3, "s": 1.0, "min": 60.0, "h": 3600.0, "d": 86400.0}
 
 
 def seconds_of(text: str) -> float:
@@ -66,8 +66,7 @@ def seconds_of(text: str) -> float:
 
     Return 0 if the text is not a time span.
     """
-    spans = re.findall(r"([\d.]+)(us|ms|s|min|h|d)\b", text)
-    return sum(float(number) * _UNITS[unit] for number, unit in spans)
+    return parse_duration(text.replace("min", "m")) or 0.0
 
 
 class Systemd(Manager):
