@@ -1,4 +1,4 @@
-"""The connection to the API server. Only this package imports kubernetes, websocket and urllib3.
+"""The connection to the API server. Only this package uses the clients kubernetes, websocket and urllib3.
 
 Requests use the `Configuration` and the connection pools of the kubernetes package. Three parts are not used:
 

@@ -4,7 +4,6 @@ import posixpath
 import re
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, field
-from decimal import Decimal
 from pathlib import PurePosixPath
 from typing import Any
 
@@ -332,19 +331,6 @@ def _value_of(entry: Json, data: Json) -> str | None:
         return None
     meta = data["spec"]["template"].get("metadata") or {}
     return str((meta.get(match[1]) or {}).get(match[2], ""))
-
-
-_SUFFIXES = {
-    **{suffix: Decimal(1000) ** -power for power, suffix in enumerate("mun", 1)},
-    **{suffix: Decimal(1000) ** power for power, suffix in enumerate("kMGTPE", 1)},
-    **{f"{prefix}i": Decimal(1024) ** power for power, prefix in enumerate("KMGTPE", 1)},
-}
-
-
-def quantity(text: str) -> Decimal:
-    """Parse a quantity such as ``250m`` or ``1Gi``. Raises ArithmeticError."""
-    suffix = next(filter(text.endswith, _SUFFIXES), "")  # text of Kubernetes
-    return Decimal(text.removesuffix(suffix)) * _SUFFIXES.get(suffix, 1)  # text of Kubernetes
 
 
 def mounts_any(pod: Json, pvcs: Collection[str]) -> bool:

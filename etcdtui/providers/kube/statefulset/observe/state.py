@@ -1,11 +1,12 @@
 """The observed state of a StatefulSet and its pods, and the nodes derived from it."""
 
-import re
 import time
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import ClassVar
+
+lazy from kubernetes.utils import parse_quantity
 
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import Node, RunState
@@ -533,15 +534,14 @@ def _brief(state: PodState) -> str:
     return f"{word} ↻{state.restarts}" if state.restarts else word
 
 
-_UNITS = {"k": 1e3, "M": 1e6, "G": 1e9, "T": 1e12, "Ki": 2**10, "Mi": 2**20, "Gi": 2**30, "Ti": 2**40}
-
-
 def _memory_limit(pod: Json, container: str) -> int | None:
     """Return the memory limit of a container in bytes, or None if it has no limit."""
     spec: Json = next((c for c in pod["spec"]["containers"] if c.get("name") == container), {})
     text = str(((spec.get("resources") or {}).get("limits") or {}).get("memory") or "")
-    number = re.fullmatch(r"(\d+(?:\.\d+)?)([kMGT]i?|Ki)?", text)
-    return round(float(number[1]) * _UNITS.get(number[2], 1)) if number else None
+    try:
+        return round(float(parse_quantity(text)))
+    except ValueError, ArithmeticError:
+        return None
 
 
 def timestamp_of(word: object) -> float | None:

@@ -5,6 +5,8 @@ import re
 from collections.abc import Sequence
 from decimal import Decimal
 
+lazy from kubernetes.utils import parse_quantity
+
 from etcdtui.model.state.comeback import Lack, Obstacle, Origin
 from etcdtui.model.unknown import Unknown
 from etcdtui.providers.kube.connection.api import ApiError, Json
@@ -90,9 +92,7 @@ def judge_refusal(error: ApiError, pods: Sequence[resources.Json]) -> Obstacle |
 
 
 def _amounts(listed: str) -> dict[str, Decimal]:
-    return {
-        name: resources.quantity(value) for name, value in (pair.split("=") for pair in listed.split(","))
-    }
+    return {name: parse_quantity(value) for name, value in (pair.split("=") for pair in listed.split(","))}
 
 
 def _usage(pod: resources.Json, name: str) -> Decimal:
@@ -106,11 +106,12 @@ def _usage(pod: resources.Json, name: str) -> Decimal:
     spec = pod["spec"]
 
     def amount(holder: Json) -> Decimal:
-        return resources.quantity(((holder.get("resources") or {}).get(kind) or {}).get(resource, "0"))
+        amounts = (holder.get("resources") or {}).get(kind) or {}
+        return Decimal(parse_quantity(amounts.get(resource, "0")))
 
     sidecars = peak = Decimal(0)
     for container in spec.get("initContainers") or ():
         peak = max(peak, sidecars + amount(container))
         sidecars += amount(container) if container.get("restartPolicy") == "Always" else 0
     total = amount(spec) or max(peak, sidecars + sum(map(amount, spec["containers"])))
-    return total + resources.quantity((spec.get("overhead") or {}).get(resource, "0"))
+    return total + Decimal(parse_quantity((spec.get("overhead") or {}).get(resource, "0")))
