@@ -1,4 +1,8 @@
-"""Adds or edits a profile in a configuration file while preserving the file's comments."""
+"""Adds or edits a profile in a configuration file while preserving the file's comments.
+
+It splices the text. A round trip through ruamel.yaml deletes the comments in a list in brackets and those
+after a removed key or a replaced profile, and reformats lines that did not change.
+"""
 
 import os
 import re

@@ -99,6 +99,7 @@ def has_words(text: str, words: str) -> bool:
 
 def natural_order(text: str) -> tuple[tuple[str, int, str], ...]:
     """Return a sort key that compares numbers by value, so that n2 comes before n10."""
+    # Not natsort: every command would wait for its import, and `make demo` runs this module before pip.
     parts = re.findall(r"(\D*)0*(\d*)", text, re.ASCII)
     return (*((word.casefold(), len(number), number) for word, number in parts), (text, 0, ""))
 

@@ -2,6 +2,8 @@
 
 The metrics replace Status if needed. With authentication enabled, Status needs a token, and getting a token
 needs quorum. /metrics needs neither, so it still works on a member that has lost its peers.
+
+It uses http.client: requests has no deadline for a whole response, and its import would slow down `status`.
 """
 
 import contextlib

@@ -92,6 +92,7 @@ def written_by(spec: ClusterSpec, node: NodeSpec, directory: Path) -> str:
 
 def cluster_version(client_url: str, timeout: float = _VERSION_TIMEOUT) -> str:
     """Return the cluster version that a member reports; empty if it does not respond."""
+    # Importing requests would slow down every command on a local cluster.
     connection = http.client.HTTPConnection("127.0.0.1", port_of(client_url), timeout=timeout)
     try:
         connection.request("GET", "/version")

@@ -436,6 +436,7 @@ def _fetch(url: str, path: Path) -> None:
     part = path.with_name(path.name + ".part")
     try:
         path.parent.mkdir(parents=True, exist_ok=True)
+        # This runs in a worker, so every action on hosts would have to import requests in advance.
         opened = urllib.request.urlopen(url, timeout=FETCH_TIMEOUT, context=client_context())  # noqa: S310
         with opened as answer, part.open("wb") as file:
             whole = int(answer.headers.get("Content-Length") or 0)
