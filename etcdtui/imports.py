@@ -17,6 +17,8 @@ ON_REQUEST = (
     "etcdtui.cli.entrypoint",
     "etcdtui.cli.parsing",
     "etcdtui.providers.factory",
+    # Only a few commands and profiles need requests.
+    "etcdtui.providers.http_client",
     # These import Apprise, which only some profiles need; see `import_apprise`.
     "etcdtui.runtime.monitoring.apprise_target",
     "etcdtui.runtime.monitoring.opsgenie",

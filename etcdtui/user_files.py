@@ -2,17 +2,19 @@
 
 import codecs
 import errno
+import math
 import os
 import select
 import stat
 import time
 from pathlib import Path
 
+lazy from charset_normalizer import from_bytes
+
 MAX_BYTES = 16 << 20
 CHUNK = 65536
 PIPE_TIMEOUT = 5.0
 """Timeout in seconds for reading a pipe to its end."""
-_BOMS = {codecs.BOM_UTF8: "utf-8", codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be"}
 
 
 def user_path(typed: str | Path) -> Path:
@@ -69,10 +71,11 @@ def first_line(data: bytes) -> str:
 
 def decode_text(data: bytes) -> str:
     """Decode a file as UTF-8, as UTF-16 if it has a byte order mark, or else as Windows-1252."""
-    for mark, encoding in _BOMS.items():
-        if data.startswith(mark):
-            return data[len(mark) :].decode(encoding, "replace")
+    data = data.removeprefix(codecs.BOM_UTF8)
     try:
-        return data.decode("utf-8")
+        # The library would take some short passwords in UTF-8 for Windows-1252, and slow down every command.
+        return data.decode()
     except UnicodeDecodeError:
-        return data.decode("cp1252", "replace")
+        # With a threshold, it would reject text that does not look like a language.
+        match = from_bytes(data, cp_isolation=["utf_16", "cp1252"], threshold=math.inf).best()
+        return data.decode(errors="replace") if match is None else str(match)

@@ -83,6 +83,9 @@ def import_provider(profile: Profile) -> None:
     elif profile.kind == "kube":
         _ = KubeProvider, KubeBootstrapProvider, SelectedPods, StaticPods, AmbiguousTarget
     resolve_lazy_imports("etcdtui.providers")
+    if profile.kind == "kube":
+        # Workers renew tokens and decode Secrets. The kubernetes package has imported these libraries.
+        resolve_lazy_imports("etcdtui.providers.http_client", "etcdtui.user_files")
     codecs.lookup("idna")  # `socket.getaddrinfo` imports it
 
 

@@ -17,10 +17,10 @@ from etcdtui.config.profiles import Profile
 from etcdtui.debug_log import suppress
 from etcdtui.etcd.access import anonymous_file
 from etcdtui.imports import resolve_lazy_imports
-from etcdtui.providers import factory
+from etcdtui.providers import factory, http_client
 lazy from etcdtui.providers.ssh.host.required_tools import tools_by_work
 
-_CODECS = ("ascii", "cp1252", "latin-1", "unicode_escape", "utf-16-be", "utf-16-le")
+_CODECS = ("ascii", "cp1252", "latin-1", "unicode_escape", "utf-16", "utf-16-be", "utf-16-le")
 """Python imports a codec on its first use."""
 
 
@@ -31,6 +31,8 @@ def import_for_profiles(profiles: Collection[Profile]) -> None:
     resolve_lazy_imports("etcdtui", "etcdtui.cli.commands")
     if any(profile.on_finding.apprise for profile in profiles):
         import_apprise()
+    if any(profile.on_finding.url or profile.on_finding.alertmanager for profile in profiles):
+        import_requests()
 
     for codec in _CODECS:
         codecs.lookup(codec)
@@ -43,7 +45,14 @@ def import_everything(profiles: Collection[Profile]) -> None:
     """Like `import_for_profiles`, for a console. It can find and open clusters of any kind."""
     resolve_lazy_imports(factory.__name__)
     tools_by_work()
+    import_requests()
     import_for_profiles(profiles)
+
+
+def import_requests() -> None:
+    """Import what `http_client.send` needs."""
+    resolve_lazy_imports(http_client.__name__)
+    _ = uts46data  # for a host name that is not ASCII
 
 
 def import_apprise() -> None:

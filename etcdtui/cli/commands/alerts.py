@@ -11,7 +11,7 @@ from etcdtui.cli.target import choose, read_config
 from etcdtui.errors import UsageError
 from etcdtui.runtime.monitoring.alert_targets import AlertTarget, targets_of
 from etcdtui.runtime.monitoring.payload import TargetAnswer, payload_of
-from etcdtui.runtime.preload import import_apprise
+from etcdtui.runtime.preload import import_apprise, import_requests
 from etcdtui.tasks import parallel
 
 _TEST_MESSAGE = "this is a test of the alerts; no action is needed"
@@ -24,6 +24,7 @@ def send_test(args: argparse.Namespace) -> int:
     if not targets:
         raise UsageError(f"{profile.name} has no alert target", "set on_finding in its profile")
 
+    import_requests()
     if profile.on_finding.apprise:
         import_apprise()
     answers = parallel("alerts", partial(_test, profile.name), targets)

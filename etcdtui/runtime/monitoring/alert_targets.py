@@ -7,17 +7,15 @@ import subprocess
 import time
 from collections.abc import Callable, Sequence
 from functools import partial
-from http.client import HTTPException
-from typing import Any, NamedTuple
+from typing import NamedTuple
 from urllib.parse import urlsplit
-from urllib.request import HTTPRedirectHandler, build_opener
 
 from etcdtui.config.profiles import OnFinding
 from etcdtui.debug_log import logger, suppress, timed
 from etcdtui.model.findings.resolution import Sighting
 from etcdtui.model.text import sanitize
+from etcdtui.providers import http_client
 from etcdtui.runtime.monitoring.apprise_target import AppriseTarget
-from etcdtui.runtime.monitoring.http_login import request_for
 from etcdtui.runtime.monitoring.payload import Payload, TargetAnswer, for_chat, timestamp
 
 _COMMAND_TIMEOUT = 60.0
@@ -99,27 +97,14 @@ def _run_command(command: Sequence[str], payload: Payload) -> TargetAnswer:
     return TargetAnswer(process.returncode == 0, text)
 
 
-class _NoRedirect(HTTPRedirectHandler):
-    """Refuses redirects: urllib would follow them with a GET and drop the payload."""
-
-    def redirect_request(self, *_: Any) -> None:
-        return None
-
-
 def _post(url: str, body: object) -> TargetAnswer:
-    host = None
     try:
-        host = urlsplit(url).hostname
-        request = request_for(url, json.dumps(body).encode())
-        request.add_header("Content-Type", "application/json")
-        with build_opener(_NoRedirect).open(request, timeout=_WEBHOOK_TIMEOUT) as response:
-            return TargetAnswer(is_ok=True, text=f"{host}: HTTP {response.status}")
+        answer = http_client.send(url, json=body, timeout=_WEBHOOK_TIMEOUT, max_bytes=0)
     except OSError as error:
-        status = getattr(error, "code", None)
-        reason = f"HTTP {status}" if status else sanitize(str(getattr(error, "reason", error)), 200)
-        return TargetAnswer(is_ok=False, text=f"{host}: {reason}")
-    except (HTTPException, ValueError) as error:
-        return TargetAnswer(is_ok=False, text=f"invalid URL or response ({type(error).__name__})")
+        return TargetAnswer(is_ok=False, text=f"{urlsplit(url).hostname}: {sanitize(str(error), 200)}")
+    except ValueError as error:
+        return TargetAnswer(is_ok=False, text=str(error))
+    return TargetAnswer(answer.is_ok, f"{urlsplit(url).hostname}: HTTP {answer.status}")
 
 
 def _post_to_alertmanager(url: str, lifetime: float, payload: Payload) -> TargetAnswer:

@@ -5,10 +5,7 @@ import math
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
-from http.client import HTTPException
-from urllib.error import HTTPError
-from urllib.parse import urlencode, urlsplit
-from urllib.request import urlopen
+from urllib.parse import urlsplit
 
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import ClusterState, EndpointRow
@@ -16,7 +13,7 @@ from etcdtui.model.redaction import without_secrets
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
 from etcdtui.model.views.charts import CHARTS, Values
-from etcdtui.runtime.monitoring.http_login import request_for
+from etcdtui.providers import http_client
 
 _TIMEOUT = 10.0
 _MAX_RESPONSE_BYTES = 4 << 20
@@ -85,9 +82,7 @@ class Prometheus:
     def _range(self, query: str, until: float, seconds: float, count: int) -> Values:
         step = seconds / count
         first = until - seconds + step
-        answer = self._query_range(
-            urlencode({"query": query, "start": first, "end": until, "step": step}).encode()
-        )
+        answer = self._query_range({"query": query, "start": first, "end": until, "step": step})
         values: list[float | None] = [None] * count
         for moment, value in answer:
             place = round((moment - first) / step)
@@ -99,16 +94,16 @@ class Prometheus:
     def _public_url(self) -> str:
         return without_secrets(self.url)
 
-    def _query_range(self, query: bytes) -> list[tuple[float, float]]:
+    def _query_range(self, query: dict[str, object]) -> list[tuple[float, float]]:
+        url = f"{self.url.rstrip('/')}/api/v1/query_range"
         try:
-            request = request_for(f"{self.url.rstrip('/')}/api/v1/query_range", query)
-            with urlopen(request, timeout=_TIMEOUT) as answer:  # noqa: S310
-                result = read_json(answer.read(_MAX_RESPONSE_BYTES).decode())["data"]["result"]
+            answer = http_client.send(url, form=query, timeout=_TIMEOUT, max_bytes=_MAX_RESPONSE_BYTES)
+            if not answer.is_ok:
+                raise ProviderError(f"{self._public_url}: HTTP status {answer.status}: {_reason(answer)}")
+            result = read_json(answer.body)["data"]["result"]
             return [(float(moment), float(value)) for series in result for moment, value in series["values"]]
-        except HTTPError as error:
-            raise ProviderError(f"{self._public_url}: HTTP status {error.code}: {_reason(error)}") from None
-        except (OSError, HTTPException, ValueError, KeyError, TypeError) as error:
-            reason = sanitize(str(getattr(error, "reason", error)), 200)
+        except (OSError, ValueError, KeyError, TypeError) as error:
+            reason = sanitize(str(error), 200)
             raise ProviderError(f"{self._public_url} returned no metrics: {reason}") from None
 
 
@@ -127,8 +122,8 @@ def _labels(state: ClusterState, row: EndpointRow, namespace: str) -> Iterator[s
         yield f"{pod}, namespace={json.dumps(namespace)}" if namespace else pod
 
 
-def _reason(error: HTTPError) -> str:
+def _reason(answer: http_client.HttpAnswer) -> str:
     try:
-        return sanitize(str(read_json(error.read(_MAX_RESPONSE_BYTES).decode())["error"]), 200)
-    except OSError, ValueError, KeyError, TypeError:
-        return sanitize(error.reason, 200)
+        return sanitize(str(read_json(answer.body)["error"]), 200)
+    except ValueError, KeyError, TypeError:
+        return sanitize(answer.reason, 200)

@@ -1,20 +1,18 @@
 """Renews the OIDC tokens in a kubeconfig."""
 
 import base64
-import http.client
 import math
-import ssl
 import time
 from collections.abc import Mapping
+from functools import partial
 from typing import Any
-from urllib.error import HTTPError
-from urllib.parse import quote_plus, urlencode
-from urllib.request import HTTPRedirectHandler, HTTPSHandler, Request, build_opener
+from urllib.parse import quote_plus
 
 from etcdtui.debug_log import suppress, timed
 from etcdtui.errors import ProviderError
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
+from etcdtui.providers import http_client
 from etcdtui.providers.certs.client import clean_pem, client_context
 from etcdtui.providers.kube.connection.exec_plugin import Credential
 from etcdtui.providers.kube.connection.stanzas import Stanza, read_content, text_of, write_content
@@ -55,8 +53,8 @@ def valid_token(user: Stanza) -> Credential:
         with timed(LOG, "renewal of the OIDC token"):
             _renew(config, user)
         _save(config, user)
-    except (OSError, ValueError, http.client.HTTPException) as error:
-        reason = sanitize(" ".join(str(getattr(error, "reason", error)).split()), 200) or type(error).__name__
+    except (OSError, ValueError) as error:
+        reason = sanitize(" ".join(str(error).split()), 200) or type(error).__name__
         raise ProviderError(
             f"the OIDC token has expired and could not be renewed: {reason}", "log in again"
         ) from None
@@ -90,56 +88,43 @@ def _renew(config: dict[str, Any], user: Stanza) -> None:
     """Request a new ID token as kubectl does, and store it in the auth provider's configuration.
 
     Raises:
-        OSError: if the issuer is unreachable or rejects the request.
-        ValueError: if the response contains no ID token.
+        OSError: if the issuer is unreachable.
+        ValueError: if it rejects the request, or returns no ID token.
     """
     data = base64.b64decode(text_of(config.get("idp-certificate-authority-data")))
     if not data and (path := text_of(config.get("idp-certificate-authority"))):
         data = read_user_file(user.resolve(path))
     context = client_context(data=clean_pem(data).decode("ascii"))
     issuer = str(config.get("idp-issuer-url")).rstrip("/")
-    endpoint = str(_request_json(f"{issuer}/.well-known/openid-configuration", context).get("token_endpoint"))
+    send = partial(http_client.send, timeout=TIMEOUT, max_bytes=MAX_RESPONSE, tls=context)
+    endpoint = str(_json_of(send(f"{issuer}/.well-known/openid-configuration")).get("token_endpoint"))
     if issuer.startswith("https:") and not endpoint.startswith("https:"):
         raise ValueError(f"the issuer's token endpoint {endpoint} does not use TLS")
     form = {"grant_type": "refresh_token", "refresh_token": str(config.get("refresh-token") or "")}
-    client = {
-        "client_id": str(config.get("client-id")),
-        "client_secret": str(config.get("client-secret") or ""),
-    }
-    login = base64.b64encode(":".join(map(quote_plus, client.values())).encode()).decode()
-    try:
-        fresh = _request_json(endpoint, context, form, {"Authorization": f"Basic {login}"})
-    except HTTPError:
+    client_id, secret = str(config.get("client-id")), str(config.get("client-secret") or "")
+
+    answer = send(endpoint, form=form, login=(quote_plus(client_id).encode(), quote_plus(secret).encode()))
+    if not answer.is_ok:
         # Some issuers accept the client secret only in the form.
-        fresh = _request_json(endpoint, context, form | client)
+        answer = send(endpoint, form=form | {"client_id": client_id, "client_secret": secret})
+
+    fresh = _json_of(answer)
     if not fresh.get("id_token"):
         raise ValueError("the issuer returned no ID token")
     config["id-token"] = fresh["id_token"]
     config["refresh-token"] = fresh.get("refresh_token") or config.get("refresh-token")
 
 
-class _NoRedirect(HTTPRedirectHandler):
-    """Disables redirects, which would send the secrets in the headers to another server."""
-
-    def redirect_request(self, *_args: Any) -> None:
-        """Do not follow the redirect."""
-
-
-def _request_json(
-    url: str, context: ssl.SSLContext, form: Mapping[str, str] | None = None, headers: Mapping[str, str] = {}
-) -> dict[str, Any]:
-    if not url.startswith(("https://", "http://")):
-        raise ValueError(f"{url} is not a valid issuer URL")
-    request = Request(url, urlencode(form).encode() if form else None, dict(headers))  # noqa: S310
-    opener = build_opener(HTTPSHandler(context=context), _NoRedirect)
-    try:
-        with opener.open(request, timeout=TIMEOUT) as answer:
-            parsed = read_json(answer.read(MAX_RESPONSE))
-    except HTTPError as error:
+def _json_of(answer: http_client.HttpAnswer) -> dict[str, Any]:
+    """Raises ValueError, with the issuer's reason if it has rejected the request."""
+    if not answer.is_ok:
+        reason = answer.reason or f"HTTP {answer.status}"
         with suppress(ValueError, KeyError, TypeError):
-            body = read_json(error.read(MAX_RESPONSE))
-            error.msg = f"({body['error']}) {body.get('error_description', '')}"
-        raise
+            body = read_json(answer.body)
+            reason = f"({body['error']}) {body.get('error_description', '')}"
+        raise ValueError(reason)
+
+    parsed = read_json(answer.body)
     if not isinstance(parsed, dict):
-        raise ValueError(f"{url} did not return an object")
+        raise ValueError("the issuer did not return an object")
     return parsed
