@@ -63,6 +63,8 @@ MAY_BE_LAZY = {
     "providers/kube/connection/transport.py",
     "providers/kube/connection/websocket.py",
     "providers/kube/provider.py",
+    "providers/kube/statefulset/observe/state.py",
+    "providers/kube/statefulset/pods/admission.py",
     "providers/ssh/capabilities.py",
     "providers/ssh/host/etcd_host.py",
     "providers/ssh/inventory.py",
@@ -78,7 +80,9 @@ MAY_BE_LAZY = {
     "ui/prompter.py",
     "ui/rendering/headline.py",
     "ui/vacancy.py",
-    # Only some profiles need Apprise.
+    # Only some profiles need Apprise, requests or another encoding than UTF-8.
+    "providers/http_client.py",
+    "user_files.py",
     "runtime/monitoring/apprise_target.py",
     "runtime/monitoring/opsgenie.py",
 }

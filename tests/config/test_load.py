@@ -130,8 +130,7 @@ def test_all_profiles_are_typed(tmp_path: Path) -> None:
         ),
         (
             "ui: {refresh: 2h}\n",
-            "config.yaml:1: ui.refresh: expected a duration of at least 100ms, such as 500ms, 1s "
-            "or 2.5, got '2h'",
+            "config.yaml:1: ui.refresh: expected a duration of at most 1 hour, got '2h'",
         ),
         (
             "ui: {refresh: true}\n",
@@ -405,7 +404,7 @@ def test_valid_durations_are_parsed(text: str, value: float) -> None:
     assert seconds(text) == pytest.approx(value)
 
 
-@pytest.mark.parametrize("text", ["", "-1", "99ms", "1h", "nan", "inf", "1e3", "s", "61m"])
+@pytest.mark.parametrize("text", ["", "-1", "99ms", "1h1s", "nan", "inf", "1e3", "s", "61m"])
 def test_invalid_durations_are_rejected(text: str) -> None:
     with pytest.raises(ValueError, match="expected a duration"):
         seconds(text)

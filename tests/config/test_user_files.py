@@ -86,3 +86,13 @@ def test_pem_files_with_editor_artifacts_are_read(tmp_path: Path, encoding: str)
         file.write_bytes(f"{text}\r\n# für die Prüfung\r\n{text}".encode(encoding))
     tls = load_tls(*map(str, files))
     assert [tls.ca, tls.cert, tls.key] == [item * 2 for item in clean]
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1252"])
+@pytest.mark.parametrize("password", ["", "€", "§Zb", "ñ$%&", "ä§ö&ü€&"])
+def test_short_text_is_not_misread(password, encoding):
+    assert decode_text(password.encode(encoding)) == password
+
+
+def test_comment_in_an_unknown_encoding_does_not_hide_the_rest():
+    assert decode_text("# 、\nkey: value".encode("shift-jis")).endswith("\nkey: value")

@@ -135,3 +135,30 @@ def test_command_is_saved_for_a_host_whose_name_has_dots(tmp_path, more):
     host = written.profile.host_settings["10.0.0.1"]
     assert (host.command, host.command_uid, host.port) == (("/etcd", "--x=a,b"), 0, 2 if more else None)
     assert "kind: ssh # ours" in written.after
+
+
+def test_edit_changes_no_other_line(tmp_path):
+    file = tmp_path / "config.yaml"
+    text = """\
+---
+profiles:
+  one: &base
+    kind: ssh
+    hosts: [
+      h1,  # rack 1
+      # h2 is away
+    ]
+    user: ops
+
+  # production
+  two:
+    kind: endpoints
+    endpoints:
+    - h:1
+"""
+    file.write_text(text)
+
+    assert with_values(file, "one", {("user",): None})[0].after == text.replace("    user: ops\n", "")
+    assert with_profile(file, "new", NEW).after.startswith(text)
+    for word in ("no", "on", "0755", "1:30"):
+        assert with_values(file, "one", {("user",): word})[0].after == text.replace("ops", f"'{word}'")

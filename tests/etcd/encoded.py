@@ -5,12 +5,13 @@ from concurrent import futures
 from contextlib import contextmanager
 from typing import Any
 
+import google_crc32c
 import grpc
 
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.rpc import dial
-from etcdtui.etcd.storage.wal import METADATA, crc32c, frame_of
+from etcdtui.etcd.storage.wal import METADATA, frame_of
 from etcdtui.model.wire import encode
 
 
@@ -68,6 +69,6 @@ def serving(**answers: bytes) -> Iterator[tuple[EtcdWriter, _Server]]:
 def wal_of(records):
     content, checksum = b"", 0
     for kind, data in [(METADATA, encode((1, 7), (2, 9))), *records]:
-        checksum = crc32c()(checksum, data)
+        checksum = google_crc32c.extend(checksum, data)
         content += frame_of(kind, data, checksum)
     return content

@@ -14,10 +14,12 @@ import time
 import traceback
 from pathlib import Path
 
+import google_crc32c
+
 from etcdtui.errors import EtcdtuiError, NodeError
 from etcdtui.etcd.salvage.read_wal import _records
 from etcdtui.etcd.salvage.rescue import rescue
-from etcdtui.etcd.storage.wal import crc32c, frame_of
+from etcdtui.etcd.storage.wal import frame_of
 from etcdtui.ops.shared.backups.snapshots import snapshot_status
 from etcdtui.ops.shared.recovery.member_files import find_files
 from etcdtui.providers.offline.data_dir import LocalFiles, inspect
@@ -78,7 +80,7 @@ def check(files, seed, work):
             frames, checksum, counts = [], 0, generator.choice(([0], [0] * 30 + [1]))
             for kind, data in content:
                 data = _mutated(generator, data, counts)
-                frames.append(frame_of(kind, data, checksum := crc32c()(checksum, data)))
+                frames.append(frame_of(kind, data, checksum := google_crc32c.extend(checksum, data)))
             content = b"".join(frames) + bytes(PAGE)
         content = _mutated(generator, content, (0, 1, 4, 30))
         (work / "member" / name).parent.mkdir(parents=True, exist_ok=True)

@@ -163,7 +163,7 @@ def test_typed_time_is_resolved_relative_to_the_newest_line() -> None:
     assert parse_time("2026-02-27", newest) == "2026-02-27 00:00:00"
     assert parse_time("2026-02-27T7:30", newest) == "2026-02-27 07:30:00"
     assert parse_time("-2h", newest) == "2026-02-28 22:10:00"
-    for wrong in ("", "later", "12:61", "2026-02-30", "-2w"):
+    for wrong in ("", "later", "12:61", "2026-02-30", "-2x", "-2", "-9999999d"):
         with pytest.raises(UsageError, match="invalid time"):
             parse_time(wrong, newest)
 

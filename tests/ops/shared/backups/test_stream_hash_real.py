@@ -27,7 +27,6 @@ def contents(data: bytes, size: int = 32768) -> Contents | None:
 
 @pytest.mark.slow
 def test_stream_figures_match_etcdutl(tmp_path: Path) -> None:
-    pytest.importorskip("google_crc32c")
     if find() is None:
         pytest.skip("there is no etcdutl to compare with")
     rng = random.Random(3)

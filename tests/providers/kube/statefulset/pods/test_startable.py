@@ -1,10 +1,8 @@
 """The checks before a pod is deleted or promoted. It proves nothing about an API server."""
 
 from contextlib import nullcontext
-from random import Random
 
 import pytest
-from kubernetes.utils.quantity import parse_quantity
 
 from etcdtui.errors import GuardRefused
 from etcdtui.model.findings.codes import Code
@@ -14,7 +12,6 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.shared.nodes.comeback import check_comeback
 from etcdtui.providers.kube.connection.api import ApiError, ApiForbidden
-from etcdtui.providers.kube.statefulset.observe.resources import quantity
 from etcdtui.providers.kube.statefulset.pods.admission import judge_refusal
 from tests.ops.reviews import reviewed, with_reader
 from tests.providers.kube.sets import Shape
@@ -57,15 +54,6 @@ def test_dry_run_for_three_pods_is_judged(status, response, expected):
         assert (response in found.reason, found.is_certain) == (True, expected == "certain")
     else:
         assert found == (expected and Unknown("failed"))
-
-
-def test_quantities_are_read_like_the_kubernetes_client_does():
-    random = Random(1)
-    for _ in range(300):
-        text = f"{random.randrange(10**5) / 100:g}" + random.choice(
-            ["", *"numkMGTPE", "Ki", "Mi", "Gi", "Ei", "e3"]
-        )
-        assert quantity(text) == parse_quantity(text)
 
 
 @pytest.mark.parametrize(("reason", "is_guarded"), [("ImagePullBackOff", True), ("ContainerCreating", False)])
