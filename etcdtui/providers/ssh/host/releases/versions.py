@@ -18,6 +18,7 @@ from etcdtui.errors import NodeError, OptionNeeded, ProviderError
 from etcdtui.model.bootstrap.plan import BinarySource, ReleasePlan
 from etcdtui.model.releases.versions import parse_version, version_key
 from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.paths import replacing
 from etcdtui.providers.certs.client import client_context
 from etcdtui.providers.offline import v2store
 from etcdtui.providers.operation import Operation
@@ -433,21 +434,19 @@ def _check_tarball(path: Path) -> None:
 def _fetch(url: str, path: Path) -> None:
     if not url.startswith(("http://", "https://")):
         raise ProviderError(f"{sanitize(url)}: expected an http or https URL")
-    part = path.with_name(path.name + ".part")
     try:
         path.parent.mkdir(parents=True, exist_ok=True)
         # This runs in a worker, so every action on hosts would have to import requests in advance.
         opened = urllib.request.urlopen(url, timeout=FETCH_TIMEOUT, context=client_context())  # noqa: S310
-        with opened as answer, part.open("wb") as file:
+        with opened as answer, replacing(path) as file:
             whole = int(answer.headers.get("Content-Length") or 0)
             size = 0
             while chunk := answer.read(CHUNK):
                 size += file.write(chunk)
                 total = f" of {si_bytes(whole)}" if whole else ""
                 report_progress(f"downloading {path.name}: {si_bytes(size)}{total}", size, whole)
-        if whole and size != whole:
-            raise ProviderError(f"{sanitize(url)}: the download ended after {size} of {whole} bytes")
-        part.replace(path)
+            if whole and size != whole:
+                raise ProviderError(f"{sanitize(url)}: the download ended after {size} of {whole} bytes")
     except (OSError, ValueError, http.client.HTTPException) as error:
         reason = error.reason if isinstance(error, urllib.error.URLError) else error
         raise ProviderError(f"{sanitize(url)}: {sanitize(str(reason), 200)}") from None
