@@ -12,7 +12,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-import argcomplete
+lazy import argcomplete
 
 from etcdtui import __version__, paths
 from etcdtui.user_files import decode_text, read_user_file, user_path
