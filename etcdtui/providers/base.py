@@ -13,10 +13,6 @@ from etcdtui.etcd.access import ClientTls, Credentials, Login
 from etcdtui.etcd.api import EtcdWriter, ReadOnlyEtcd
 from etcdtui.providers.parts.orchestration import Orchestration
 from etcdtui.providers.parts.reading import Inspector, Observer
-from etcdtui.providers.released.names import HasNodes as HasNodes
-from etcdtui.providers.released.names import Startable as Startable
-from etcdtui.providers.released.names import StartStop as StartStop
-from etcdtui.providers.released.names import find_in_parts, is_flat
 
 if TYPE_CHECKING:
     from etcdtui.providers.parts.hosts import ControlPlanes, HostAccess
@@ -104,12 +100,6 @@ class Provider(ABC):
     def open_neighbor(self, node: str, service: str) -> AbstractContextManager[Provider]:
         """Return a provider for another cluster's etcd on the host of a node. Raises ProviderError."""
         raise NotOffered(f"{node}: {self.kind} providers cannot restart other clusters, such as {service}")
-
-    if not TYPE_CHECKING:  # only for code that follows a released recipe
-        __getattr__ = find_in_parts
-        __subclasshook__ = classmethod(
-            lambda cls, other: (cls is Provider and is_flat(other)) or NotImplemented
-        )
 
 
 class ReadOnlyProvider(Provider):

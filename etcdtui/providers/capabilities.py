@@ -1,7 +1,5 @@
 """The parts that a step needs. Each function raises NotOffered if the provider lacks its part."""
 
-from typing import Protocol
-
 from etcdtui.errors import NotOffered
 from etcdtui.providers.base import Provider
 from etcdtui.providers.base import is_managed as is_managed
@@ -9,7 +7,6 @@ from etcdtui.providers.parts.hosts import ControlPlanes, HostAccess
 from etcdtui.providers.parts.nodes import Data, Lifecycle, OfflineTools, Provisioning, Settings
 from etcdtui.providers.parts.nodes import NewNode as NewNode
 from etcdtui.providers.parts.nodes import Release as Release
-from etcdtui.providers.released.names import HasNodes, StartStop
 
 
 def need[Part](part: Part | None, provider: Provider, purpose: str) -> Part:
@@ -56,13 +53,6 @@ def has_hosts(provider: Provider) -> bool:
 
 def has_pods(provider: Provider) -> bool:
     return provider.orchestration is not None
-
-
-class ManagesNodes(HasNodes, StartStop, Provisioning, Data, Settings, Protocol):
-    """A capability of the released recipes."""
-
-
-Archivable = ManagesNodes
 
 
 def has_member_scripts(provider: Provider) -> bool:
