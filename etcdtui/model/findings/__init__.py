@@ -26,13 +26,12 @@ from etcdtui.model.findings import (
     unfinished,
     versions,
 )
-from etcdtui.model.findings.base import ok as _ok
-from etcdtui.model.findings.base import warning as _warning  # noqa: F401
+from etcdtui.model.findings.base import ok
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import MEMBER_LAG_WARNING as MEMBER_LAG_WARNING
 from etcdtui.model.findings.fates import polled_outcomes, set_aside
 from etcdtui.model.findings.folding import claims_of, fold
-from etcdtui.model.findings.rules import Poll, Trait, checks_with, detectors, has_trait
+from etcdtui.model.findings.rules import Trait, checks_with, has_trait
 from etcdtui.model.findings.safe_advice import withhold_unsafe
 from etcdtui.model.findings.steps import with_step
 from etcdtui.model.health import Finding
@@ -110,7 +109,7 @@ def _without_planned(state: ClusterState, results: Iterable[Finding]) -> Iterato
     """Replace the problems that a running plan causes with one line about the plan."""
     rows = {row.key for row in state.rows if row.activity is not None}
     if rows:
-        yield _ok(PLANNED_WORK, sanitize(state.activities, 200))
+        yield ok(PLANNED_WORK, sanitize(state.activities, 200))
     for finding in results:
         of_member = finding.row in rows and has_trait(finding, Trait.PLANNED_MEMBER)
         of_cluster = state.as_planned and (
@@ -163,8 +162,5 @@ _CHECKS: tuple[_Check, ...] = (
     storage.database,
     storage.snapshots,
     metrics.performance,
-    *(detector.load() for detector in detectors(Poll)),
 )
-"""The checks of each polled state. The recipes of earlier releases use `Poll` or `_warning`."""
-ClusterSnapshot = ClusterState
-"""The former name. The recipes of earlier releases use it in this module."""
+"""The checks of each polled state."""

@@ -6,8 +6,7 @@ The functions that find problems are listed in `_CHECKS` of this package and in 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, field, replace
 from enum import Flag, auto
-from importlib import import_module
-from typing import Any, ClassVar, NamedTuple
+from typing import NamedTuple
 
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings import certificates, lost_nodes, mounts, unfinished
@@ -70,50 +69,6 @@ class Effects(NamedTuple):
     """Whether the causes on the nodes cannot overrule it. Its consequences get it as `Finding.root`."""
 
 
-class When(Flag):
-    """The conditions under which a detector looks for a cause."""
-
-    ALWAYS = 0
-    RUNNING = auto()
-    STOPPED = auto()
-    NOT_WAITING = auto()
-    """Not if the remaining members only wait for a quorum."""
-    CONFIRMED = auto()
-    """A cause that is only likely does not count."""
-    DESPITE_DATA_LOSS = auto()
-    """No other detector runs then: its advice would take the side of the members that have lost the data."""
-
-
-@dataclass(frozen=True)
-class Detector:
-    """A function that a string names, as in the recipes of earlier releases. Use a reference instead."""
-
-    package: ClassVar[str] = "etcdtui.model.findings.causes"
-    place: int
-    """For a cause, the hundreds are its `Priority`, and each detector of that priority adds 5."""
-    name: str
-    """``module.function`` in `package`."""
-    when: When = When.ALWAYS
-
-    def load(self) -> Any:
-        module, _, function = self.name.rpartition(".")
-        return getattr(import_module(f"{self.package}.{module}"), function)
-
-
-class Poll(Detector):
-    """Takes each `ClusterState`, and yields findings."""
-
-    package = "etcdtui.model.findings"
-
-
-class Member(Detector):
-    """Takes the `Incident` and a row without a cause. Returns a `Cause`, an existing finding, or None."""
-
-
-class Cluster(Detector):
-    """Takes the `Search`, and yields the causes of any members."""
-
-
 @dataclass(frozen=True, slots=True)
 class Rule:
     """One check. Its place in `RULES` is its priority."""
@@ -126,8 +81,6 @@ class Rule:
     page: str = ""
     """The path of the relevant page in etcd's documentation."""
     traits: Trait = Trait.NONE
-    detect: Sequence[Detector] = ()
-    """Only for the recipes of earlier releases."""
     verify: Mapping[str, str] = field(default_factory=dict)
     """By code, the read-only command that settles a cause which only a log line or a timeout suggests."""
     explains: Effects | None = None
@@ -263,10 +216,7 @@ RULES = (
     Rule("settings",
          "a setting keeps a member from starting or serving, or quotas or timeouts differ", "",
          "op-guide/configuration/",
-         Trait.GUESS | Trait.VAGUE,
-         detect=[  # Only the place where the recipe of an earlier release adds its line.
-                 Member(310, "settings.set_twice"),
-         ]),
+         Trait.GUESS | Trait.VAGUE),
     Rule("files",
          "the binary, the configuration file or a file's permissions keep a member from starting", "",
          "op-guide/configuration/"),
@@ -482,12 +432,6 @@ def has_trait(subject: Finding | Code, traits: Trait) -> bool:
 
 def checks_with(trait: Trait) -> frozenset[str]:
     return frozenset(rule.name for rule in RULES if rule.traits & trait)
-
-
-def detectors(*kinds: type[Detector]) -> list[Detector]:
-    """Return the entries of `Rule.detect` of these kinds, the lowest place first."""
-    chosen = (detector for rule in RULES for detector in rule.detect if isinstance(detector, kinds))
-    return sorted(chosen, key=lambda detector: detector.place)
 
 
 def priority(finding: Finding) -> int:

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from etcdtui.model.findings.causes.certainty import with_certainty
-from etcdtui.model.findings.causes.detectors import in_order
+from etcdtui.model.findings.causes.detectors import DETECTORS
 from etcdtui.model.findings.causes.disks import data_in_memory
 from etcdtui.model.findings.causes.incident import Incident
 from etcdtui.model.findings.causes.last_resort import with_replacement
@@ -15,8 +15,6 @@ from etcdtui.model.findings.causes.search import Search
 from etcdtui.model.findings.causes.values import with_values
 from etcdtui.model.health import Finding
 from etcdtui.model.observed.network import Link
-
-DETECTORS = in_order()
 
 
 def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:

@@ -2,7 +2,6 @@
 
 from enum import IntEnum
 
-from etcdtui.model.findings import rules
 from etcdtui.model.findings.causes import (
     addresses,
     broken_files,
@@ -28,8 +27,7 @@ from etcdtui.model.findings.causes.pods import advice as pod_advice
 from etcdtui.model.findings.causes.pods import probes as pod_probes
 from etcdtui.model.findings.causes.pods import services as pod_services
 from etcdtui.model.findings.causes.pods import starting as pod_starting
-from etcdtui.model.findings.causes.search import CauseDetector, OfCluster, OfMember
-from etcdtui.model.findings.rules import When
+from etcdtui.model.findings.causes.search import CauseDetector, OfCluster, OfMember, When
 
 
 class Priority(IntEnum):
@@ -164,16 +162,4 @@ BY_PRIORITY: dict[Priority, tuple[CauseDetector, ...]] = {
     ),
 }
 
-
-def in_order() -> list[CauseDetector]:
-    """Return all detectors, including any that the recipe of an earlier release has added to a `Rule`."""
-    places: dict[CauseDetector, int] = {}
-    for priority, detectors in BY_PRIORITY.items():
-        for position, detector in enumerate(detectors):
-            places[detector] = 100 * priority + min(5 * position, 99)
-
-    for named in rules.detectors(rules.Member, rules.Cluster):
-        kind = OfCluster if isinstance(named, rules.Cluster) else OfMember
-        places.setdefault(kind(named.load(), named.when), named.place)
-
-    return sorted(places, key=lambda detector: places[detector])
+DETECTORS = [detector for detectors in BY_PRIORITY.values() for detector in detectors]

@@ -2,14 +2,28 @@
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
+from enum import Flag, auto
 from typing import NamedTuple
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
 from etcdtui.model.findings.causes.outcomes import fits
-from etcdtui.model.findings.rules import When
 from etcdtui.model.health import Finding
 from etcdtui.model.state.quorum import quorum_of, quorum_status
+
+
+class When(Flag):
+    """The conditions under which a detector looks for a cause."""
+
+    ALWAYS = 0
+    RUNNING = auto()
+    STOPPED = auto()
+    NOT_WAITING = auto()
+    """Not if the remaining members only wait for a quorum."""
+    CONFIRMED = auto()
+    """A cause that is only likely does not count."""
+    DESPITE_DATA_LOSS = auto()
+    """No other detector runs then: its advice would take the side of the members that have lost the data."""
 
 
 class OfMember(NamedTuple):
