@@ -66,9 +66,6 @@ class LeftoverKind:
     """The command that ends a leftover which is `Lifetime.IN_USE`."""
 
 
-Kind = LeftoverKind
-"""The name in released versions."""
-
 # People name their own copies after the time, as in `.before-202701011200`.
 _PLAN = r"(?!20\d{10})[0-9a-f]{12}"
 _STAMP = r"\d{8}T\d{6}(\.\d{6})?Z"

@@ -50,12 +50,6 @@ def is_tls(url: str) -> bool:
     return url.startswith(("https://", "unixs://"))
 
 
-class _InvalidUrl(ProviderError, UsageError):
-    """Also a UsageError, which callers of `target` in released versions catch."""
-
-    exit_code = ProviderError.exit_code
-
-
 def target(url: str, tls: ClientTls | None = None, login: Login | None = None) -> Target:
     """Return the connection settings for `url`. The TLS files are used only if the URL uses TLS.
 
@@ -64,7 +58,7 @@ def target(url: str, tls: ClientTls | None = None, login: Login | None = None) -
     try:
         full = normalize(url, tls=tls is not None)
     except UsageError as error:
-        raise _InvalidUrl(error.message) from None
+        raise ProviderError(error.message) from None
     scheme, rest = full.split("://", 1)
     return Target(
         url=full,

@@ -29,7 +29,6 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.ops.engine.records.last_seen import remember
 from etcdtui.providers.base import Provider, ReadOnlyProvider
 from etcdtui.providers.parts.reading import Logs
-from etcdtui.providers.released.shapes import adapt
 from etcdtui.runtime import lost_terminal
 from etcdtui.runtime.diagnosis.data_loss import DataLossWatcher, Depth
 from etcdtui.runtime.diagnosis.held_before import unreadable
@@ -102,7 +101,6 @@ class Session:
             resolve_lazy_imports("etcdtui")
         self._is_quick = quick
 
-        provider = adapt(provider)
         self.whole_provider = provider
         """The unrestricted provider, even in a read-only session. Controls clusters this console started."""
         provider.lock_key = change_lock.key if change_lock else ""
@@ -288,24 +286,17 @@ class Session:
         """Return the latest cluster state. It is empty before the first poll."""
         return self._latest
 
-    snapshot = state  # the name that the recipes of released versions use
-
     def fresh(
         self,
         timeout: float | None = None,
         *,
         not_before: float | None = None,
         compare_all: bool = False,
-        is_repeat: bool = False,
     ) -> ClusterState:
         """Return a cluster state from polls that started now or at `not_before`; see `Poller.fresh`.
 
         It also becomes the latest state, so that later plans are based on it.
-
-        Args:
-            is_repeat: accepted for the actions of released recipes. The poller spaces repeated probes itself.
         """
-        del is_repeat
         self.start()
         # No check of a plan needs the metrics, and the scrape of a started member opens new connections.
         with_metrics = compare_all or not self._running_plan
