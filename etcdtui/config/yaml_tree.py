@@ -12,7 +12,6 @@ import yaml
 from etcdtui.config.profiles import endpoint, seconds
 from etcdtui.errors import ConfigError
 from etcdtui.model.text import sanitize
-from etcdtui.renamed import current_name_of
 
 _STR = "tag:yaml.org,2002:str"
 _INT = "tag:yaml.org,2002:int"
@@ -22,6 +21,16 @@ _NULL = "tag:yaml.org,2002:null"
 _MERGE = "tag:yaml.org,2002:merge"
 _VARIABLE = re.compile(r"\$(?:\$|\{(?P<braced>\w+)\}|(?P<bare>[A-Za-z_]\w*)|[{(])", re.ASCII)
 _LOOKS_LIKE_VARIABLE = re.compile(r"\$\{\w+[^}]*\}|^\$\(.*\)$|(?:^|/)\$[A-Z_][A-Z0-9_]*(?:/|$)")
+_RENAMED = {
+    "keep": "keep_running",
+    "account": "run_as_user",
+    "run_as": "run_as_user",
+    "spread": "pod_anti_affinity",
+    "there": "installed",
+    "given": "provided",
+    "made": "generated",
+}
+"""Keys and values in users' files. An old name is accepted wherever its current name is valid."""
 _NAMES = {
     _STR: "text", _INT: "a number", _FLOAT: "a number", _BOOL: "true or false", _NULL: "nothing",
     "tag:yaml.org,2002:timestamp": "a date", "tag:yaml.org,2002:map": "a mapping",
@@ -126,9 +135,10 @@ class Tree:
                 self._raise(pair[0], name, f"unknown {what}{did_you_mean(name, known)}")
 
     def _todays_name(self, name: str, known: Collection[str], node: yaml.Node) -> str:
-        new = current_name_of("configuration", name, known)
-        if new != name:
-            self.notes.append(f"{name} is now called {new} (line {node.start_mark.line + 1})")
+        new = _RENAMED.get(name, name)
+        if name in known or new not in known:
+            return name
+        self.notes.append(f"{name} is now called {new} (line {node.start_mark.line + 1})")
         return new
 
     def choice(self, name: str, choices: Collection[str], default: str) -> str:
