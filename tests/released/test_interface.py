@@ -79,7 +79,8 @@ def test_released_json_fields_keep_their_types(capsys: pytest.CaptureFixture[str
     outcome = fields(json.loads(capsys.readouterr().out))
     members = members_of(snapshot)
     record = Record(Phase.END, "p", "ssh", "c", 1, "1", "stop-node", 1, outcome="done", duration=0.1,
-                    members_before=members, members_after=members, waived=("quorum",))  # fmt: skip
+                    members_before=members, members_after=members, waived=("quorum",),
+                    commands=("true",))  # fmt: skip
     today = {
         "status": fields(status_objects(snapshot)),
         "members": fields(member_objects(snapshot)),

@@ -53,7 +53,7 @@ def test_self_registering_pod_is_expected_at_the_scheme_of_its_peers(tls_port: i
     state = StatefulSetState(read_set(resource), {})
     client = SimpleNamespace(state=lambda: state, refresh=lambda: state, ordinal_of=state.etcd.ordinal)
 
-    (node,) = Scaling(client, Lifecycle(client)).orchestration.replicas.next_nodes(1)
+    (node,) = Scaling(client, Lifecycle(client)).next_nodes(1)
     assert node.peer_url == f"{scheme}://etcd-3.etcd.shop.svc.cluster.local:2380"
 
 

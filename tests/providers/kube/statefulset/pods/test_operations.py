@@ -81,7 +81,7 @@ def test_requests_do_not_depend_on_which_nodes_are_stopped(offline: Any, plan: P
 
 
 def test_start_out_of_order_is_refused_when_it_is_planned_and_when_it_runs(offline: Any) -> None:
-    operation = offline(api := Recorder(SIZE)).plan_start("etcd-2")
+    operation = offline(api := Recorder(SIZE)).lifecycle.plan_start("etcd-2")
     for call in (operation.check, operation.run):
         with pytest.raises(ProviderError, match="starts its pods in order"):
             call()
