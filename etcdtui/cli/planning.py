@@ -24,7 +24,7 @@ def prepared(session: Session, args: argparse.Namespace, given: dict[str, Any]) 
         given = {**{name: value for name, value in given.items() if name != "last"}, "revision": revision}
     row = _find_row(session.settled(), args.node) if "node" in args else None
     plan = session.prepare(args.action, row, given)
-    if not args.dry_run and any(step.is_a(AddMember, RemoveMember) for step in plan.steps):
+    if not args.dry_run and any(isinstance(step.args, (AddMember, RemoveMember)) for step in plan.steps):
         # One scrape shows the uptimes, so the plan need not watch the members for 5 s first.
         session.read_metrics(math.inf)
     return plan

@@ -16,7 +16,7 @@ class Location:
     addresses: tuple[tuple[str, str], ...] = ()
     """Pairs of a kind of connection and its destination. They are known even if nothing is reachable."""
     uid: str = ""
-    """Changes if the StatefulSet or the local cluster is recreated. Stored files also have it as `place`."""
+    """Changes if the StatefulSet or the local cluster is recreated."""
 
     @classmethod
     def from_json(cls, data: Any) -> Location:
@@ -44,9 +44,3 @@ class Location:
             plain = address.removesuffix(f" of {old}")
             addresses.append((kind, address if plain == address else f"{plain} of {new}"))
         return Location(self.sites, tuple(addresses), self.uid)
-
-    def with_place(self, place: str) -> Location:
-        """Add the `place` of a stored plan or state. Earlier versions stored the UID only there."""
-        if not place or place == self.uid:
-            return self
-        return Location(self.sites, self.addresses, place)

@@ -24,7 +24,7 @@ from etcdtui.ops.engine.preconditions import Facts, review
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.safety.expectations import with_expectations
 from etcdtui.ops.engine.safety.starts import with_current_starts
-from etcdtui.ops.preconditions import all_preconditions
+from etcdtui.ops.preconditions import PRECONDITIONS
 from etcdtui.ops.reach import adapt_to_nodes
 from etcdtui.ops.shared.checks.observed import record_timeout
 from etcdtui.ops.shared.checks.only_copy import depends_on_data
@@ -134,7 +134,7 @@ def make_safe(plan: Plan, situation: Situation) -> Plan:
         plan = safety_pass(plan, situation)
 
     plan = _record_review(plan, situation)
-    plan = review(all_preconditions(), situation.facts(plan))
+    plan = review(PRECONDITIONS, situation.facts(plan))
     if not situation.is_reviewed:
         # The operator cannot be asked, and a refusal would leave the change half done.
         return replace(plan, notes=tuple(replace(note, risk=None) for note in plan.notes))

@@ -18,7 +18,7 @@ from etcdtui.ops.engine.action import Action, Reach, Request
 from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.plan import Plan, all_args, with_guard
 from etcdtui.ops.engine.preconditions import Facts, review
-from etcdtui.ops.preconditions import all_preconditions
+from etcdtui.ops.preconditions import PRECONDITIONS
 from etcdtui.ops.registry import find_action
 from etcdtui.ops.shared.distributions.review import with_distribution
 from etcdtui.ops.shared.recovery.steps import count_members
@@ -32,7 +32,7 @@ Peers = tuple[tuple[int, tuple[str, ...]], ...]
 def plan_within_reach(action: Action, request: Request) -> Plan:
     """Return a plan that only shows whether the action is possible, as a diagnosis needs it."""
     plan = adapt_to_nodes(draft_plan(action, request), request)
-    return review(all_preconditions(), Facts(plan, plan.steps, request))
+    return review(PRECONDITIONS, Facts(plan, plan.steps, request))
 
 
 def draft_plan(action: Action, request: Request) -> Plan:

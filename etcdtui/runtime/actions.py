@@ -183,7 +183,7 @@ class ActionService:
         """Record in the result of an unfinished plan whether to offer resuming and undoing it."""
         state = self._session.state()
         steps = result.plan.steps
-        failed_wait = any(step.is_a(WaitForDependents) for step in steps[result.steps_done :][:1])
+        failed_wait = any(isinstance(step.args, WaitForDependents) for step in steps[result.steps_done :][:1])
         has_broken = bool(result.broken) or (failed_wait and result.outcome is Outcome.FAILED)
         with suppress(EtcdtuiError, StopIteration):
             interrupted = next(stored for stored in self.interrupted() if stored.id == result.plan.id)

@@ -35,7 +35,8 @@ from etcdtui.ops.engine.answers import Answer, Refusal, answer_json, refusals_in
 from etcdtui.ops.engine.consent import NO_CONSENT, Consent, waivable
 from etcdtui.ops.engine.impact import LABELS
 from etcdtui.ops.engine.outage import intended_outages
-from etcdtui.ops.engine.plan import Outcome, Plan, Result, Waiver, plan_object, read_file
+from etcdtui.ops.engine.plan import Outcome, Plan, Result, Waiver
+from etcdtui.ops.engine.records.store import plan_object, read_file
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.review import warnings_of
 from etcdtui.ops.engine.running.progress import Progress
@@ -242,7 +243,7 @@ def _dry_run(
 ) -> int:
     failed = refusals_in(verdicts)
     refused = _refusals(args, plan, verdicts)
-    waived = [Waiver(v.check.name, v.reason) for v in failed if v not in refused]
+    waived = [Waiver(v.check, v.reason) for v in failed if v not in refused]
     if args.output == "json":
         print_outcome(
             "refused" if refused else "planned",

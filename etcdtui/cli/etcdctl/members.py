@@ -50,7 +50,7 @@ def _execute(args: argparse.Namespace, session: Session, plan: Plan) -> None:
     expected: frozenset[str] = frozenset()
     if plan.performs("defrag-member") and len(session.state().voters) == 1:
         # A single member is unavailable during its defragmentation. etcdctl users expect that.
-        expected = frozenset({CanDefragment.check})
+        expected = frozenset({CanDefragment.name})
 
     result = session.execute(plan, consent=replace(consent_of(args), waived=expected))
     for waiver in result.waived:

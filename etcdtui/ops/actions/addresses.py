@@ -29,12 +29,21 @@ from etcdtui.ops.actions.settings.new_settings import read_settings
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.recovery import CheckNewestData, NoQuorum
 from etcdtui.ops.arguments.settings import EndpointsStay, Reconfigure
-from etcdtui.ops.engine.action import Action, Kind, Reach, Request, Scope, WordList, make_plan, option
+from etcdtui.ops.engine.action import (
+    Action,
+    Kind,
+    Reach,
+    Request,
+    Scope,
+    WordList,
+    as_notes,
+    make_plan,
+    option,
+)
 from etcdtui.ops.engine.answers import Lift, Pass, Refusal, refusal_of
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.node_data import read_data
-from etcdtui.ops.engine.plan import Plan, Step, checks, wait_step, with_guard
-from etcdtui.ops.engine.plan_migration import notes_of
+from etcdtui.ops.engine.plan import Plan, Step, wait_step, with_guard
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.safety.service import read_dependents
 from etcdtui.ops.shared.ca_key import CaKeyOption
@@ -219,7 +228,7 @@ def plan_change_address(request: Request) -> Plan:
     steps = (*first, *certificates[len(first) :], *plan.steps, *profile_steps)
     steps = _with_endpoint_check(steps, tuple(nodes), moves)
     return replace(
-        plan, title=f"move {change}", closing=f"Moved {change}", steps=steps, notes=notes_of(notes)
+        plan, title=f"move {change}", closing=f"Moved {change}", steps=steps, notes=as_notes(notes)
     )
 
 
@@ -228,7 +237,9 @@ def _with_endpoint_check(
 ) -> tuple[Step, ...]:
     """List the check on the last step that moves a node, so that a resumed plan still has it."""
     closed = {old: new for move in moves.values() for old, new in move.listening.items() if old != new}
-    moving = [index for index, step in enumerate(steps) if step.is_a(Reconfigure) and step.node in moves]
+    moving = [
+        index for index, step in enumerate(steps) if isinstance(step.args, Reconfigure) and step.node in moves
+    ]
     if not closed or not moving:
         return steps
     last = moving[-1]
@@ -421,7 +432,7 @@ def _without_quorum(
         *rejoining,
         task("restart all clients with watches"),
     )
-    steps[0] = replace(steps[0], guards=checks(NoQuorum(), *steps[0].guards))
+    steps[0] = replace(steps[0], guards=(NoQuorum(), *steps[0].guards))
     size = max(recovery.size, largest(held.values()))
     plan = make_plan(
         request, CHANGE_ADDRESS.id, "", tuple(steps), notes, recovery.rows, dangerous=True, size=size

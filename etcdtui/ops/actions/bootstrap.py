@@ -212,7 +212,7 @@ def plan_bootstrap(request: Request) -> Plan:
     closing = f"Bootstrapped {cluster}"
     plan = make_plan(request, BOOTSTRAP.id, title, steps, notes, (), closing=closing)
     # Clear the cluster identity. The snapshot may still hold the identity of a previous cluster.
-    return replace(plan, place="", location=replace(plan.location, uid=""), cluster_id=None)
+    return replace(plan, location=replace(plan.location, uid=""), cluster_id=None)
 
 
 def _users(request: Request) -> tuple[Step, ...]:

@@ -24,6 +24,7 @@ from etcdtui.model.releases.upgrade import (
 from etcdtui.model.releases.versions import Version, first_fixed, parse_version
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.actions.nodes.start_all import plan_start_all
+from etcdtui.ops.arguments.base import CheckArgs
 from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.arguments.rolling import (
     AllRunVersion,
@@ -34,7 +35,7 @@ from etcdtui.ops.arguments.rolling import (
     SwitchVersion,
 )
 from etcdtui.ops.engine.action import Action, Field, Reach, Request, Scope, make_plan
-from etcdtui.ops.engine.plan import AnyCheck, Plan, Step, wait_step, with_guard
+from etcdtui.ops.engine.plan import Plan, Step, wait_step, with_guard
 from etcdtui.ops.shared.containers import leave_upgrade
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.rolling import steps as rolling_steps
@@ -145,7 +146,7 @@ def _upgrade_while_stopped(
         undo = rolling_steps.switch_step(lifecycle, back) if before in installed else None
         steps.append(rolling_steps.switch_step(lifecycle, SwitchVersion(node.name, version), undo))
     for step in plan_start_all(request).steps:
-        if step.is_a(StartNode):
+        if isinstance(step.args, StartNode):
             step = step.with_call(lifecycle.plan_start(step.node, version))
         steps.append(step)
     gated = with_guard(steps, CanUpgrade(version, stopped=True))
@@ -264,7 +265,11 @@ def _v2_checks(request: Request, names: Iterable[str], target: Version) -> tuple
 
 
 def _rolling_steps(
-    request: Request, rolling: rolling_steps.RollingPlan, version: str, gates: AnyCheck, first: Iterable[Step]
+    request: Request,
+    rolling: rolling_steps.RollingPlan,
+    version: str,
+    gates: CheckArgs,
+    first: Iterable[Step],
 ) -> tuple[Step, ...]:
     """Return the steps that fetch a version, run `first`, change each node, and wait for the cluster."""
     commands = given_commands(request)

@@ -56,10 +56,10 @@ class GrantRoot(StepArgs, frozen=True):
 
 
 class CanChangeUsers(CheckArgs, frozen=True):
-    check = "voters-decide"
+    name = "voters-decide"
 
 
 class ClientsKeepAccess(CheckArgs, frozen=True):
-    check = "clients-keep-access"
+    name = "clients-keep-access"
     reason: str
     """The possible lockout that was found at planning time."""

@@ -83,12 +83,12 @@ class UndeleteKeys(StepArgs, frozen=True):
 class SnapshotOfCluster(CheckArgs, frozen=True):
     """Refuses a snapshot of another cluster, unless the operator overrides it."""
 
-    check = "snapshot-of-cluster"
+    name = "snapshot-of-cluster"
     reason: str
 
 
 class UndeleteFits(CheckArgs, frozen=True):
     """The keys do not raise the alarm NOSPACE."""
 
-    check = "undelete-fits"
+    name = "undelete-fits"
     bytes: int

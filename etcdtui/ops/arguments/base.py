@@ -70,15 +70,13 @@ class Trait(Flag):
     NOTHING_TO_UNDO = auto()
     """Needs a lock, but leaves nothing to undo."""
     AUXILIARY = auto()
-    """A plan that an earlier release has saved may lack it."""
+    """It only supports other steps, so a saved plan may lack it."""
     REPORTED = auto()
     """Its result has paths or figures that the operator needs later, so the summary shows it."""
 
     # -- checks
     FAILS_WHEN_DONE = auto()
     """Refuses once its step has taken effect, so it is dropped when the step is repeated."""
-    NO_LONGER_LISTED = auto()
-    """The steps of earlier releases list it with its answer. That is dropped on loading, and asked again."""
     NEEDS_OTHER_VOTERS = auto()
     """Its step takes a voter away, so the others are polled just before it."""
     AWAITS_JOIN = auto()
@@ -89,6 +87,14 @@ class Arguments(msgspec.Struct, frozen=True):
     """The field names are stored in plans, so they never change. A new field needs a default."""
 
     traits: ClassVar[Trait] = Trait.NONE
+
+    def own_traits(self) -> Trait:
+        """A verb overrides this if its traits depend on its arguments."""
+        return self.traits
+
+    def has(self, traits: Trait) -> bool:
+        """Return whether it has any of these traits."""
+        return bool(self.own_traits() & traits)
 
     def stored(self) -> dict[str, Any]:
         """Return the arguments as JSON values. A field that is `msgspec.UNSET` is omitted."""
@@ -114,20 +120,35 @@ class StepArgs(Arguments, frozen=True):
     lock: ClassVar[Lock] = Lock.NODES
 
     def __init_subclass__(cls) -> None:
-        if "verb" in vars(cls):
+        if isinstance(vars(cls).get("verb"), str):
             VERBS[cls.verb] = cls
 
-    @classmethod
-    def traits_of(cls, _args: Args) -> Trait:
-        """Return the traits of one step. A verb overrides this if they depend on its arguments."""
-        return cls.traits
+
+class UnknownStep(StepArgs, frozen=True):
+    """A stored step of another etcdtui version. Its plan can be listed and dismissed, but not run."""
+
+    verb: str  # type: ignore[misc]
+    values: Args = {}
+
+    def stored(self) -> dict[str, Any]:
+        return dict(self.values)
 
 
 class CheckArgs(Arguments, frozen=True):
-    """The arguments of a precondition, of a verification, or of both if they have the same name."""
+    """A precondition, a verification, or both, with its arguments."""
 
-    check: ClassVar[str]
+    name: ClassVar[str]
 
     def __init_subclass__(cls) -> None:
-        if "check" in vars(cls):
-            CHECKS.setdefault(cls.check, []).append(cls)
+        if isinstance(vars(cls).get("name"), str):
+            CHECKS.setdefault(cls.name, []).append(cls)
+
+
+class UnknownCheck(CheckArgs, frozen=True):
+    """A stored check of another etcdtui version. It never passes."""
+
+    name: str  # type: ignore[misc]
+    values: Args = {}
+
+    def stored(self) -> dict[str, Any]:
+        return dict(self.values)

@@ -45,7 +45,7 @@ class SetUpHost(StepArgs, frozen=True):
 class NoOtherCluster(CheckArgs, frozen=True):
     """No cluster other than the planned one is running on the nodes."""
 
-    check = "no-other-cluster"
+    name = "no-other-cluster"
     peers: tuple[str, ...]
     """The planned peer URLs."""
     grown: tuple[str, ...] | UnsetType = UNSET
@@ -55,18 +55,18 @@ class NoOtherCluster(CheckArgs, frozen=True):
 class NameTyped(CheckArgs, frozen=True):
     """Always refuses, so that the operator has to confirm by typing the cluster's name."""
 
-    check = "name-typed"
+    name = "name-typed"
 
 
 class ServesNobody(CheckArgs, frozen=True):
     """The new cluster is not serving clients yet. It can be after an interrupted bootstrap."""
 
-    check = "serves-nobody"
+    name = "serves-nobody"
 
 
 class Bootstrapped(CheckArgs, frozen=True):
     """All planned members have joined and are healthy."""
 
-    check = "founded"
+    name = "founded"
     members: tuple[str, ...]
     """Their names."""

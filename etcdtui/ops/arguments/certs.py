@@ -94,7 +94,7 @@ class RestartNeighbor(StepArgs, frozen=True):
 
 
 class CertificateDiffers(CheckArgs, frozen=True):
-    check = "certs-differ"
+    name = "certs-differ"
     reason: str
     """The reason why other clients may reject a supplied certificate."""
 

@@ -1,6 +1,6 @@
 """The steps that remove leftovers."""
 
-from etcdtui.ops.arguments.base import Args, Arguments, StepArgs, Trait
+from etcdtui.ops.arguments.base import Arguments, StepArgs, Trait
 
 
 class Selected(Arguments, frozen=True):
@@ -17,9 +17,8 @@ class RemoveLeftovers(StepArgs, frozen=True):
     """The `Leftover.node`, which may no longer be a node of the cluster."""
     selected: tuple[Selected, ...]
 
-    @classmethod
-    def traits_of(cls, args: Args) -> Trait:
-        has_data = any(selected.get("data_dir") for selected in args.get("selected", ()))
+    def own_traits(self) -> Trait:
+        has_data = any(selected.data_dir for selected in self.selected)
         return Trait.DELETES_DATA if has_data else Trait.NONE
 
 

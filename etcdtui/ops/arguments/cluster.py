@@ -59,41 +59,34 @@ class ResetDependents(StepArgs, frozen=True):
 class SameCluster(CheckArgs, frozen=True):
     """See `Plan` for the fields."""
 
-    check = "same-cluster"
+    name = "same-cluster"
     cluster_id: int | None
     new_cluster_id: int | None = field(default=None, name="founds")
     place: str = ""
 
 
 class MembersPresent(CheckArgs, frozen=True):
-    check = "member-present"
+    name = "member-present"
     members: tuple[int, ...]
 
 
 class SameMembers(CheckArgs, frozen=True):
-    check = "same-members"
+    name = "same-members"
     members: tuple[int, ...]
 
 
 class Settled(CheckArgs, frozen=True):
-    check = "settled"
+    name = "settled"
     timeout: str = ""
     """Describes the results that were missing at planning time."""
 
 
 class OnlyCopy(CheckArgs, frozen=True):
-    check = "only-copy"
-
-
-class RecordsReadable(CheckArgs, frozen=True):
-    check = "records-readable"
-    traits = Trait.NO_LONGER_LISTED
-    reason: str
-    """The errors from reading the records of the cluster's earlier data at planning time."""
+    name = "only-copy"
 
 
 class OnlyControlPlane(CheckArgs, frozen=True):
-    check = "only-control-plane"
+    name = "only-control-plane"
     endpoint: str
     """The address of the Kubernetes API."""
 
@@ -107,8 +100,8 @@ class Serving(CheckArgs, frozen=True, omit_defaults=True):
 
 
 class HasQuorum(Serving, frozen=True):
-    check = "quorum"
+    name = "quorum"
 
 
 class ClusterHealthy(Serving, frozen=True):
-    check = "cluster-healthy"
+    name = "cluster-healthy"

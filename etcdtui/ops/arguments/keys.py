@@ -54,12 +54,12 @@ class DeletePurged(Purge, frozen=True):
 
 
 class WritesAccepted(CheckArgs, frozen=True):
-    check = "writes-accepted"
+    name = "writes-accepted"
     grows: bool
     """Whether the write needs more space."""
 
 
 class PurgeIsSafe(CheckArgs, frozen=True):
-    check = "purge-is-safe"
+    name = "purge-is-safe"
     risks: tuple[str, ...]
     """A sentence for each risk that was found at planning time."""

@@ -23,6 +23,6 @@ class RevokeLease(StepArgs, frozen=True):
 
 
 class RevokeIsSafe(CheckArgs, frozen=True):
-    check = "revoke-is-safe"
+    name = "revoke-is-safe"
     risks: tuple[str, ...]
     """A sentence for each risk that was found at planning time."""

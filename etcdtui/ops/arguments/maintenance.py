@@ -13,8 +13,6 @@ class Compact(StepArgs, frozen=True):
     revision: int
     physical: bool
     """Whether to wait until the history is removed from the backend databases."""
-    or_older: bool = True
-    """Only for scripts that read the plan: a history that is already compacted further is no error."""
 
 
 class Defragment(StepArgs, frozen=True):
@@ -68,17 +66,17 @@ class CountKeys(StepArgs, frozen=True):
 
 
 class RevisionExists(CheckArgs, frozen=True):
-    check = "revision-exists"
+    name = "revision-exists"
     revision: int
 
 
 class CanDefragment(CheckArgs, frozen=True):
-    check = "defrag-target"
+    name = "defrag-target"
     member: int
 
 
 class AlarmCauseResolved(CheckArgs, frozen=True):
-    check = "alarm-cause"
+    name = "alarm-cause"
     kind: str
     quota: int | None = None
 
@@ -87,26 +85,23 @@ class AlarmCauseResolved(CheckArgs, frozen=True):
 
 
 class Defragmented(CheckArgs, frozen=True):
-    check = "defragmented"
+    name = "defragmented"
     member: int
     node: str
     hold: float
     """Seconds for which all members must be healthy."""
     size: int
     """The bytes of the database at planning time."""
-    apart: tuple[int, ...] = ()
-    """With `version`, only for scripts that read the plan."""
-    version: str | None = None
 
 
 class SpaceReclaimed(CheckArgs, frozen=True):
-    check = "space-given-back"
+    name = "space-given-back"
     before: dict[str, int]
     """The previous database sizes by hex member ID."""
 
 
 class AlarmGone(CheckArgs, frozen=True):
-    check = "alarm-gone"
+    name = "alarm-gone"
     kind: str
     hold: float
     """Seconds for which no member may raise it again."""

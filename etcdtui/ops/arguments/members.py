@@ -4,7 +4,7 @@ from typing import Literal, TypedDict
 
 from msgspec import UNSET, UnsetType
 
-from etcdtui.ops.arguments.base import Args, Arguments, CheckArgs, Lock, StepArgs, Trait
+from etcdtui.ops.arguments.base import Arguments, CheckArgs, Lock, StepArgs, Trait
 
 
 class MemberRef(TypedDict):
@@ -61,10 +61,9 @@ class RemoveMember(OfMember, StepArgs, frozen=True):
     had_started: bool | UnsetType = UNSET
     """Whether the member had ever run in this cluster. The executor records it for the node's archive."""
 
-    @classmethod
-    def traits_of(cls, args: Args) -> Trait:
+    def own_traits(self) -> Trait:
         # The member list does not show whether the node has been halted.
-        return cls.traits & ~Trait.SHOWS_EFFECT if args.get("halt") else cls.traits
+        return self.traits & ~Trait.SHOWS_EFFECT if self.halt else self.traits
 
 
 class UpdatePeerUrls(StepArgs, frozen=True):
@@ -103,9 +102,8 @@ class DecommissionNode(OnNode, StepArgs, frozen=True):
     part: Literal["begin", "finish"] | UnsetType = UNSET
     """Set if the work is split in two steps, so that others can run while the node's pod terminates."""
 
-    @classmethod
-    def traits_of(cls, args: Args) -> Trait:
-        return cls.traits & ~Trait.REPORTED if args.get("part") == "begin" else cls.traits
+    def own_traits(self) -> Trait:
+        return self.traits & ~Trait.REPORTED if self.part == "begin" else self.traits
 
 
 class ArchiveOldData(StepArgs, frozen=True):
@@ -122,6 +120,9 @@ class ArchiveOldData(StepArgs, frozen=True):
     node: str
     stamp: str = ""
     """The time of planning, which names the archive."""
+    member: int | UnsetType | None = UNSET
+    """With `peer_urls`, the new member, if a resumed plan repeats the step. See `OfMember`."""
+    peer_urls: tuple[str, ...] | UnsetType = UNSET
 
 
 class StartDependencies(StepArgs, frozen=True):
@@ -200,81 +201,67 @@ class MembershipChange(OfMember, CheckArgs, frozen=True, kw_only=True):
 class EtcdAllows(MembershipChange, frozen=True):
     """Also a verification, which waits until the members have been connected for long enough."""
 
-    check = "etcd-allows"
+    name = "etcd-allows"
 
 
 class QuorumAfterChange(MembershipChange, frozen=True):
-    check = "quorum-after-change"
+    name = "quorum-after-change"
 
 
 class VotersAsPlanned(MembershipChange, frozen=True, kw_only=True):
-    check = "voters-as-planned"
+    name = "voters-as-planned"
     voters: int
     """The number of voters before the change."""
 
 
 class QuorumIfCutOff(CheckArgs, frozen=True):
-    check = "quorum-if-cut-off"
+    name = "quorum-if-cut-off"
     traits = Trait.NEEDS_OTHER_VOTERS
     member: int
 
 
 class HoldsNoVote(OfMember, CheckArgs, frozen=True):
-    check = "holds-no-vote"
-
-
-class JoinIsCertain(CheckArgs, frozen=True):
-    check = "join-is-certain"
-    traits = Trait.NO_LONGER_LISTED
-    reason: str
-    """The reason why the pod may bootstrap its own cluster, as found at planning time."""
+    name = "holds-no-vote"
 
 
 class HaltIsCertain(CheckArgs, frozen=True):
-    check = "halt-is-certain"
+    name = "halt-is-certain"
     reason: str
     """The reason why the pod cannot be halted, as found at planning time."""
 
 
 class NoMember(CheckArgs, frozen=True):
-    check = "no-member"
+    name = "no-member"
     traits = Trait.FAILS_WHEN_DONE
     node: str
     peer_urls: tuple[str, ...]
-    member: int | None = None
-    """Only for scripts that read the plan."""
 
 
 # -- verifications -------------------------------------------------------------------------
 
 
 class MemberListed(OfMember, CheckArgs, frozen=True, kw_only=True):
-    check = "member-listed"
+    name = "member-listed"
     voter: bool
     """Whether it must be a voter."""
-    learner: bool = False
-    """Whether it is added as a learner. Only for scripts that read the plan."""
 
 
 class MemberGone(OfMember, CheckArgs, frozen=True):
-    check = "member-gone"
+    name = "member-gone"
 
 
 class NodeDecommissioned(CheckArgs, frozen=True):
-    check = "node-retired"
+    name = "node-retired"
     node: str
-    member: int | None = None
-    """With `peer_urls`, only for scripts that read the plan."""
-    peer_urls: tuple[str, ...] = ()
 
 
 class LearnerInSync(OfMember, CheckArgs, frozen=True):
-    check = "learner-in-sync"
+    name = "learner-in-sync"
     traits = Trait.AWAITS_JOIN
 
 
 class Joined(OfMember, CheckArgs, frozen=True, kw_only=True):
-    check = "joined"
+    name = "joined"
     traits = Trait.AWAITS_JOIN
     hold: float
     """Seconds for which all members must be healthy."""
@@ -287,7 +274,7 @@ class Joined(OfMember, CheckArgs, frozen=True, kw_only=True):
 class JoinedByScript(OfMember, CheckArgs, frozen=True, kw_only=True):
     """A pod has added its own member. For `hold`, see `Joined`."""
 
-    check = "joined-by-itself"
+    name = "joined-by-itself"
     traits = Trait.AWAITS_JOIN
     hold: float
 
@@ -295,12 +282,12 @@ class JoinedByScript(OfMember, CheckArgs, frozen=True, kw_only=True):
 class StaysHealthy(CheckArgs, frozen=True):
     """See `Joined` for the fields."""
 
-    check = "steady"
+    name = "steady"
     hold: float
     apart: tuple[int, ...]
 
 
 class HasPeerUrls(CheckArgs, frozen=True):
-    check = "peer-urls-set"
+    name = "peer-urls-set"
     member: int
     peer_urls: tuple[str, ...]

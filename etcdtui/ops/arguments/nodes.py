@@ -31,7 +31,8 @@ class StopNode(StepArgs, frozen=True):
     node: str
     timeout: float
     member: int | UnsetType | None = UNSET
-    """The member that the node must belong to."""
+    """As in `StartNode`."""
+    peer_urls: tuple[str, ...] | UnsetType = UNSET
 
 
 class RestartNode(StepArgs, frozen=True):
@@ -42,6 +43,8 @@ class RestartNode(StepArgs, frozen=True):
     node: str
     run: str
     """`Node.run` at planning time."""
+    member: int | UnsetType | None = UNSET
+    """The member that the node must belong to."""
 
 
 class KillNode(StepArgs, frozen=True):
@@ -72,13 +75,13 @@ class StartAll(StepArgs, frozen=True):
 
 
 class NodeRunning(CheckArgs, frozen=True):
-    check = "node-running"
+    name = "node-running"
     traits = Trait.FAILS_WHEN_DONE
     node: str
 
 
 class NodeStopped(CheckArgs, frozen=True):
-    check = "node-stopped"
+    name = "node-stopped"
     traits = Trait.FAILS_WHEN_DONE
     node: str
 
@@ -86,61 +89,29 @@ class NodeStopped(CheckArgs, frozen=True):
 class NodeNotBack(CheckArgs, frozen=True):
     """Like `NodeStopped`, for a node that its supervisor restarts: a process alone does not count."""
 
-    check = "node-not-back"
+    name = "node-not-back"
     traits = Trait.FAILS_WHEN_DONE
     node: str
 
 
-class Loss(CheckArgs, frozen=True):
-    """The members and nodes that go down together."""
+class QuorumAfterLoss(CheckArgs, frozen=True):
+    """The cluster keeps its quorum if these members and nodes go down together."""
 
+    name = "quorum-after-loss"
+    traits = Trait.NEEDS_OTHER_VOTERS
     members: tuple[int, ...] = ()
     nodes: tuple[str, ...] = ()
     doing: str = "losing"
     """The verb for the message, for example ``stopping``."""
 
 
-class QuorumAfterLoss(Loss, frozen=True):
-    check = "quorum-after-loss"
-    traits = Trait.NEEDS_OTHER_VOTERS
-
-
-class KeepsData(Loss, frozen=True, kw_only=True):
-    check = "keeps-data"
-    traits = Trait.NO_LONGER_LISTED
-    reason: str
-
-
-class DataProblem(CheckArgs, frozen=True):
+class DataIsOlder(CheckArgs, frozen=True):
     """A problem with a node's data that was found at planning time."""
 
+    name = "data-is-older"
     node: str
     reason: str
     loses_data: bool = False
-
-
-class DataIsOlder(DataProblem, frozen=True):
-    check = "data-is-older"
-
-
-class DataIsNewer(DataProblem, frozen=True, kw_only=True):
-    check = "data-is-newer"
-    traits = Trait.NO_LONGER_LISTED
-    raft_index: int
-    """The index at which the node was last seen."""
-
-
-class NoCorruptAlarm(CheckArgs, frozen=True):
-    check = "no-corrupt-alarm"
-    traits = Trait.NO_LONGER_LISTED
-    distribution: str
-
-
-class HasDiskSpace(CheckArgs, frozen=True):
-    check = "room-for-restore"
-    traits = Trait.NO_LONGER_LISTED
-    reason: str
-    """The lack of space that was found at planning time."""
 
 
 # -- verifications -------------------------------------------------------------------------
@@ -152,11 +123,11 @@ class OfNode(CheckArgs, frozen=True):
 
 
 class MemberHealthy(OfNode, frozen=True):
-    check = "member-healthy"
+    name = "member-healthy"
 
 
 class MemberDown(OfNode, frozen=True):
-    check = "member-down"
+    name = "member-down"
     pid: int | None = None
     """The old process, if it is known."""
     run: str | UnsetType = UNSET
@@ -164,26 +135,10 @@ class MemberDown(OfNode, frozen=True):
 
 
 class NodeRunState(OfNode, frozen=True, kw_only=True):
-    check = "node-run-state"
+    name = "node-run-state"
     states: tuple[str, ...]
     """The accepted values of `RunState`."""
 
 
 class NodesDown(CheckArgs, frozen=True):
-    check = "nodes-down"
-
-
-class PodReturns(CheckArgs, frozen=True):
-    """Refuses, because a pod that the plan deletes may not start again."""
-
-    check = "pod-returns"
-    traits = Trait.NO_LONGER_LISTED
-    reason: str
-
-
-class OwnerPaused(CheckArgs, frozen=True):
-    """Refuses, because Argo CD or Flux will revert the plan's changes."""
-
-    check = "owner-paused"
-    traits = Trait.NO_LONGER_LISTED
-    reason: str
+    name = "nodes-down"

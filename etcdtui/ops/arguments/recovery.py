@@ -2,7 +2,7 @@
 
 from msgspec import field
 
-from etcdtui.ops.arguments.base import Args, CheckArgs, Lock, StepArgs, Trait
+from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs, Trait
 
 REVISION_BUMP = 1_000_000_000
 """Default revision bump of a restore, so that watchers never see the revision go back. From the etcd docs."""
@@ -86,9 +86,8 @@ class EndOperation(StepArgs, frozen=True):
     adopts: bool = False
     """Whether the cluster continues on the operation's new data. That also ends all earlier operations."""
 
-    @classmethod
-    def traits_of(cls, args: Args) -> Trait:
-        return cls.traits | Trait.REPLACES_DATA if args.get("adopts") else cls.traits
+    def own_traits(self) -> Trait:
+        return self.traits | Trait.REPLACES_DATA if self.adopts else self.traits
 
 
 class ArchiveFormerNode(_Archive, frozen=True):
@@ -240,18 +239,18 @@ class CheckNewestData(StepArgs, frozen=True):
 class NodesStopped(CheckArgs, frozen=True):
     """All nodes are stopped (not just failed and restarting), and no endpoint responds."""
 
-    check = "nodes-stopped"
+    name = "nodes-stopped"
 
 
 class NodesRunning(CheckArgs, frozen=True):
     """The nodes are running and stay up briefly."""
 
-    check = "nodes-run"
+    name = "nodes-run"
     nodes: tuple[str, ...]
 
 
 class NewClusterHealthy(CheckArgs, frozen=True):
-    check = "cluster-founded"
+    name = "cluster-founded"
     cluster_id: int
     members: int
     """The expected number of members."""
@@ -260,14 +259,14 @@ class NewClusterHealthy(CheckArgs, frozen=True):
 class ServesAlone(CheckArgs, frozen=True):
     """The node's member is the only member and is the leader."""
 
-    check = "alone"
+    name = "alone"
     node: str
 
 
 class QuorumLost(CheckArgs, frozen=True, omit_defaults=True):
     """The quorum is lost, and starting nodes cannot restore it."""
 
-    check = "quorum-gone"
+    name = "quorum-gone"
     old: tuple[str, ...] = ()
     """Nodes that must not be started, because they are empty or lack writes."""
 
@@ -275,34 +274,13 @@ class QuorumLost(CheckArgs, frozen=True, omit_defaults=True):
 class NoQuorum(CheckArgs, frozen=True):
     """The cluster has not regained its quorum since the plan was made."""
 
-    check = "no-quorum"
+    name = "no-quorum"
 
 
 class SalvageNeeded(CheckArgs, frozen=True):
     """The cluster has no quorum, and cannot have one without a salvage."""
 
-    check = "salvage-needed"
+    name = "salvage-needed"
     node: str
     intact: tuple[str, ...] = ()
     """The other nodes in whose data no damage was found."""
-
-
-class NewClusterUnused(CheckArgs, frozen=True):
-    """The new cluster has accepted no writes, which an undo would discard."""
-
-    check = "new-cluster-unused"
-    traits = Trait.NO_LONGER_LISTED
-    cluster_id: int | None
-    nodes: tuple[str, ...]
-    changes: int | None
-    """The writes at planning time; None if unknown."""
-    revision: int
-    """The cluster's revision at planning time; 0 if it did not respond."""
-
-
-class OldClusterUnused(CheckArgs, frozen=True):
-    """Refuses unless the loss of the writes since the plan started is accepted."""
-
-    check = "old-cluster-unused"
-    traits = Trait.NO_LONGER_LISTED
-    changes: int

@@ -20,18 +20,18 @@ class MoveLeader(Transfer, StepArgs, frozen=True):
 
 
 class CanLead(Transfer, CheckArgs, frozen=True):
-    check = "leader-target"
+    name = "leader-target"
 
 
 class LeaderMoved(Transfer, CheckArgs, frozen=True):
-    check = "leader-moved"
+    name = "leader-moved"
 
 
 # -- health --------------------------------------------------------------------------------
 
 
 class OthersHealthy(CheckArgs, frozen=True):
-    check = "others-well"
+    name = "others-well"
     traits = Trait.NEEDS_OTHER_VOTERS
     apart: tuple[int, ...] = ()
     """IDs of the members to ignore."""
@@ -40,7 +40,7 @@ class OthersHealthy(CheckArgs, frozen=True):
 class HealthyAgain(CheckArgs, frozen=True):
     """A member and all others have been healthy for some seconds. A verification only."""
 
-    check = "settled"
+    name = "settled"
     node: str
     member: int | None
     apart: tuple[int, ...]
@@ -54,7 +54,7 @@ class HealthyAgain(CheckArgs, frozen=True):
 
 
 class Restarted(CheckArgs, frozen=True):
-    check = "renewed"
+    name = "renewed"
     node: str
     member: int | None
     run: str
@@ -114,37 +114,30 @@ class RestartWithVersion(VersionChange, frozen=True):
 
 
 class CanUpgrade(CheckArgs, frozen=True, omit_defaults=True):
-    check = "upgrade-gates"
+    name = "upgrade-gates"
     version: str
     stopped: bool = False
     """Whether all nodes are stopped, so that their health is not checked."""
 
 
 class CanDowngrade(CheckArgs, frozen=True):
-    check = "downgrade-gates"
+    name = "downgrade-gates"
     version: str
 
 
 class CanSwitchBack(CheckArgs, frozen=True):
-    check = "way-back"
+    name = "way-back"
     version: str
 
 
-class SharesBinary(CheckArgs, frozen=True):
-    check = "shared-binary"
-    traits = Trait.NO_LONGER_LISTED
-    reason: str
-    """The reason why another etcd on the host would fail with the new binary."""
-
-
 class VersionSwitched(CheckArgs, frozen=True):
-    check = "release-switched"
+    name = "release-switched"
     node: str
     version: str
 
 
 class AllRunVersion(CheckArgs, frozen=True):
-    check = "all-run"
+    name = "all-run"
     version: str
     apart: tuple[int, ...]
     """IDs of the members to ignore."""
@@ -173,7 +166,7 @@ class CancelDowngrade(StepArgs, frozen=True):
 
 
 class DowngradeReady(CheckArgs, frozen=True, omit_defaults=True):
-    check = "downgrade-ready"
+    name = "downgrade-ready"
     version: str
     enabled: bool
     """False to wait until a cancellation has taken effect."""

@@ -48,9 +48,8 @@ class Reconfigure(StepArgs, frozen=True):
     def restarts(self) -> bool:
         return self.restart in (Restart.ROLLING, Restart.OFFLINE)
 
-    @classmethod
-    def traits_of(cls, args: Args) -> Trait:
-        return cls.traits | Trait.RESTARTS if cls.read(args).restarts else cls.traits
+    def own_traits(self) -> Trait:
+        return self.traits | Trait.RESTARTS if self.restarts else self.traits
 
 
 class ExpectedSettings(Arguments, frozen=True):
@@ -60,7 +59,7 @@ class ExpectedSettings(Arguments, frozen=True):
 
 
 class EndpointsStay(CheckArgs, frozen=True):
-    check = "endpoints-stay"
+    name = "endpoints-stay"
     nodes: tuple[str, ...]
     """The nodes whose dependents must keep an endpoint."""
     closed: dict[str, str]

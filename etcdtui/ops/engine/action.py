@@ -13,14 +13,12 @@ from etcdtui.model.cluster import ClusterState, EndpointRow, Node
 from etcdtui.model.durations import parse_duration
 from etcdtui.model.health import Remedy
 from etcdtui.model.identity import Identity
-from etcdtui.model.notes import Note
+from etcdtui.model.notes import Note, effect
 from etcdtui.model.state.space import largest_database, time_for
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.executors import Scan
 from etcdtui.ops.engine.plan import Plan, Step
-from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.providers.base import Provider
-from etcdtui.providers.released.shapes import adapt
 from etcdtui.user_files import user_path
 
 
@@ -53,14 +51,6 @@ class Request:
     """If an interrupted plan is planned again: the IDs of the members that it was to remove."""
     reviewed: tuple[Step, ...] = ()
     """If a saved or interrupted plan is planned again: its steps. The new plan must not delete more."""
-
-    def __post_init__(self) -> None:
-        object.__setattr__(self, "provider", adapt(self.provider))
-
-    @property
-    def snapshot(self) -> ClusterState:
-        """The name of `state` in released versions."""
-        return self.state
 
 
 class Kind(StrEnum):
@@ -331,6 +321,11 @@ def with_time_for(steps: Iterable[Step], size: int) -> tuple[Step, ...]:
     return tuple(map(extended, steps))
 
 
+def as_notes(notes: Iterable[Note | str]) -> tuple[Note, ...]:
+    """Turn each plain string into an effect."""
+    return tuple(effect(note) if isinstance(note, str) else note for note in notes)
+
+
 def make_plan(
     request: Request,
     action: str,
@@ -360,7 +355,7 @@ def make_plan(
         is_ad_hoc=request.state.is_ad_hoc,
         cluster_id=request.state.cluster_id,
         steps=with_time_for(steps, max(size, largest_database(request.state))),
-        notes=notes_of(consequences),
+        notes=as_notes(consequences),
         closing=closing,
         member_ids=tuple(row.member.id for row in rows if row.member is not None),
         dangerous=dangerous,

@@ -1,43 +1,18 @@
-"""A check by its name and arguments, and the answer of a precondition."""
+"""The answer of a precondition."""
 
 from collections.abc import Iterable
-from dataclasses import KW_ONLY, asdict, dataclass, field
+from dataclasses import KW_ONLY, dataclass
 from enum import Enum, auto
 from typing import Any, ClassVar, Literal
 
 from etcdtui.errors import GuardRefused
 from etcdtui.model.waivers import Risk
-from etcdtui.ops.arguments.base import CHECKS, Args, CheckArgs, Trait
 from etcdtui.suggestions import Command
 
-
-@dataclass(frozen=True, slots=True)
-class Check:
-    """A precondition or a verification by its name, with its arguments."""
-
-    name: str
-    args: Args = field(default_factory=dict)
-
-    @classmethod
-    def of(cls, args: CheckArgs | Check) -> Check:
-        return args if isinstance(args, Check) else cls(args.check, args.stored())
-
-    def is_a(self, *kinds: type[CheckArgs]) -> bool:
-        return any(self.name == kind.check for kind in kinds)
-
-    def args_of[C: CheckArgs](self, kind: type[C]) -> C | None:
-        """Return the typed arguments, or None if this is another kind of check."""
-        return kind.read(self.args) if self.is_a(kind) else None
-
-    def has(self, traits: Trait) -> bool:
-        """Return whether the check has any of these traits."""
-        return any(kind.traits & traits for kind in CHECKS.get(self.name, ()))
-
-
-AnyCheck = Check | CheckArgs
-
-
-_UNNAMED = Check("")
+# The names of refusals that other code recognizes, and that no step lists.
+KEEPS_DATA = "keeps-data"
+ROOM_FOR_RESTORE = "room-for-restore"
+WRITES_KEPT = "writes-kept"
 
 
 class Lift(Enum):
@@ -69,8 +44,8 @@ class Refusal:
     """The repair, or what to do instead of the plan."""
     command: Command | None = None
     """Belongs to the `hint`."""
-    check: Check = _UNNAMED
-    """Its name is the one to waive. By default, the engine fills in the precondition that has answered."""
+    check: str = ""
+    """The name to waive. By default, the engine fills in the precondition that has answered."""
     subjects: tuple[str, ...] = ()
     """The nodes or members at risk. A consent that was given in a review covers no others."""
 
@@ -108,7 +83,7 @@ class Pass:
     _: KW_ONLY
     warning: bool = False
     """Whether the reason names an inconvenience."""
-    check: Check = _UNNAMED
+    check: str = ""
 
 
 Answer = Pass | Refusal
@@ -117,7 +92,7 @@ Answer = Pass | Refusal
 def refusal_of(risk: Risk, reason: str, *, subjects: Iterable[str] = ()) -> Refusal:
     """Return a refusal that is waived under the name of its risk, whichever precondition finds it."""
     lift = Lift.DATA_LOSS if risk is Risk.DATA_LOSS else Lift.WAIVER
-    return Refusal(reason, lift, check=Check(risk.value), subjects=tuple(subjects))
+    return Refusal(reason, lift, check=risk.value, subjects=tuple(subjects))
 
 
 def refusals_in(answers: Iterable[Answer]) -> list[Refusal]:
@@ -138,7 +113,7 @@ def answer_json(answer: Answer) -> dict[str, Any]:
         "loses_data": refusal.loses_data,
         "final": refusal.lift is Lift.NEW_PLAN,
         "warning": warns(answer),
-        "check": asdict(answer.check),
+        "check": {"name": answer.check},
         "is_outage": refusal.lift is Lift.CONFIRMATION,
         "subjects": refusal.subjects,
     }

@@ -100,7 +100,7 @@ def end_if_cancelled(plan: Plan, begun: int, idle: Collection[str]) -> End:
 
 def _commits(step: Step) -> bool:
     """Return whether a step of a rebuild gives up old data, or lets clients write to the new data."""
-    return step.final or step.has(Trait.STARTS) or step.is_a(AbandonVolume)
+    return step.final or step.has(Trait.STARTS) or isinstance(step.args, AbandonVolume)
 
 
 def _steps_until_started(plan: Plan) -> int:
@@ -114,7 +114,9 @@ def _steps_until_started(plan: Plan) -> int:
 
 def can_end_wait(plan: Plan, index: int) -> bool:
     """Return whether a step is a wait that can be cancelled, because no earlier step has stopped a node."""
-    return plan.steps[index].is_a(Wait) and not any(s.has(Trait.STOPS) for s in plan.steps[:index])
+    return isinstance(plan.steps[index].args, Wait) and not any(
+        s.has(Trait.STOPS) for s in plan.steps[:index]
+    )
 
 
 def _node_of(step: Step) -> str:
@@ -122,4 +124,4 @@ def _node_of(step: Step) -> str:
 
 
 def _starts(step: Step) -> bool:
-    return step.has(Trait.STARTS) or step.is_a(ReplaceVolume)
+    return step.has(Trait.STARTS) or isinstance(step.args, ReplaceVolume)

@@ -65,8 +65,8 @@ class Consent:
 
     def covers(self, verdict: Refusal) -> bool:
         """Return whether the operator has waived the check of a refusal, for the nodes that it is about."""
-        name = verdict.check.name
-        shown = [answer for answer in self.shown if answer.overridable and answer.check.name == name]
+        name = verdict.check
+        shown = [answer for answer in self.shown if answer.overridable and answer.check == name]
         return self.waives(name) and (not shown or _is_among(verdict, shown))
 
     def _accepts_loss(self, verdict: Refusal) -> bool:
@@ -76,7 +76,7 @@ class Consent:
 
 def _is_among(verdict: Refusal, shown: Iterable[Refusal]) -> bool:
     """A refusal without subjects, such as a failed read, may be about any node. So no finding covers it."""
-    same_check = [answer for answer in shown if answer.check.name == verdict.check.name]
+    same_check = [answer for answer in shown if answer.check == verdict.check]
     if not verdict.subjects:
         return any(not answer.subjects for answer in same_check)
     return {subject for answer in same_check for subject in answer.subjects}.issuperset(verdict.subjects)
@@ -87,5 +87,5 @@ NO_CONSENT = Consent()
 
 def waivable(verdicts: Iterable[Answer]) -> tuple[str, ...]:
     """Return the names of the checks that have refused and can be waived, each once."""
-    names = (verdict.check.name for verdict in refusals_in(verdicts) if verdict.overridable)
+    names = (verdict.check for verdict in refusals_in(verdicts) if verdict.overridable)
     return tuple(dict.fromkeys(names))

@@ -20,11 +20,11 @@ def has_taken_effect(step: Step, state: ClusterState) -> bool:
     """Return whether the cluster shows the step's own effect. If it does not, the step is repeated."""
     if step.verify is None or step.again:
         return False
-    if volume := step.args_of(ReplaceVolume):
+    if isinstance(step.args, ReplaceVolume):
         # An earlier step has removed the old member, and a new one cannot start on the old volume.
-        member = member_by_urls(state.members, volume.peer_urls)
+        member = member_by_urls(state.members, step.args.peer_urls)
         return member is not None and member.started
-    if step.is_a(StopNode):
+    if isinstance(step.args, StopNode):
         # A unit that has failed is down too, but systemd may start it again.
         node = state.node(step.node)
         return node is not None and node.run_state is RunState.STOPPED and run_check(step.verify, state).done
@@ -36,5 +36,5 @@ def undo_steps(executed: Sequence[Step], pending: Sequence[Step]) -> list[Step]:
 
     A wait changes nothing, so its undo belongs to the step before it.
     """
-    waits = takewhile(lambda step: step.is_a(Wait), pending) if executed else ()
+    waits = takewhile(lambda step: isinstance(step.args, Wait), pending) if executed else ()
     return [undo for step in reversed((*executed, *waits)) if (undo := step.own_undo) is not None]

@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import wraps
-from typing import Any, Protocol, overload
+from typing import Any, Protocol
 
 from etcdtui.errors import PlanStale, StepCancelled, UsageError
 from etcdtui.etcd.api import EtcdReader, EtcdWriter
@@ -23,7 +23,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.base import Lock as Lock
 from etcdtui.ops.arguments.base import StepArgs, Trait
 from etcdtui.ops.arguments.cluster import Wait
-from etcdtui.ops.engine.plan import Args, Step
+from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.providers.base import (
     Provider,
@@ -78,8 +78,8 @@ class Context(Protocol):
 
 Done = Operation | StepResult | str
 """The return value of an executor: an operation to run, or a result. A string is a result's text."""
-Executor = Callable[[Args, Context], StepResult | str]
-"""Executes a step, given its stored arguments."""
+Executor = Callable[[Any, Context], StepResult | str]
+"""Executes a step, given the arguments of its verb."""
 
 
 CALL_TIMEOUT = 8.0
@@ -87,41 +87,27 @@ CALL_TIMEOUT = 8.0
 
 
 EXECUTORS: dict[str, Executor] = {}
-_LOCKS: dict[str, Lock] = {}
 
 
 REPORT_INTERVAL = 0.5
 """Minimum interval in seconds between progress reports of a step."""
 
 
-@overload
 def executor[A: StepArgs, R: Done](
-    verb: type[A],
-) -> Callable[[Callable[[A, Context], R]], Callable[[A, Context], R]]: ...
-@overload
-def executor[R: Done](
-    verb: str, lock: Lock = ...
-) -> Callable[[Callable[[Args, Context], R]], Callable[[Args, Context], R]]: ...
-def executor(verb: type[StepArgs] | str, lock: Lock = Lock.NODES) -> Callable[[Any], Any]:
-    """Register the executor of a verb.
+    kind: type[A],
+) -> Callable[[Callable[[A, Context], R]], Callable[[A, Context], R]]:
+    """Register the executor of a kind of step."""
 
-    Args:
-        verb: the class of its arguments, or a name. With a name, the executor gets the stored mapping.
-        lock: the lock that a named verb needs, by default the strongest. A class declares its own.
-    """
-
-    name = verb if isinstance(verb, str) else verb.verb
-
-    def enter(function: Callable[[Any, Context], Done]) -> Any:
+    def register(function: Callable[[A, Context], R]) -> Callable[[A, Context], R]:
         @wraps(function)
-        def run(args: Args, context: Context) -> StepResult | str:
-            done = function(args if isinstance(verb, str) else verb.read(args), context)
+        def run(args: A, context: Context) -> StepResult | str:
+            done: Done = function(args, context)
             return done.run() if isinstance(done, Operation) else done
 
-        EXECUTORS[name], _LOCKS[name] = run, lock if isinstance(verb, str) else verb.lock
+        EXECUTORS[kind.verb] = run
         return function
 
-    return enter
+    return register
 
 
 def execute(step: Step, context: Context, table: Mapping[str, Executor] = EXECUTORS) -> StepResult:
@@ -145,7 +131,7 @@ def other_member(step: Step, state: ClusterState) -> Member | None:
 
 
 def required_lock(steps: Iterable[Step]) -> Lock:
-    return max((_LOCKS.get(step.verb, Lock.NODES) for step in steps), default=Lock.NONE)
+    return max((step.args.lock for step in steps), default=Lock.NONE)
 
 
 def only_reads(steps: Iterable[Step]) -> bool:

@@ -13,15 +13,19 @@ from etcdtui.ops.engine.plan import Plan
 def companions(plan: Plan, index: int, state: ClusterState) -> list[int]:
     """Return the indexes of the steps that follow a step, and do the same on other nodes."""
     first = plan.steps[index]
-    is_restore = any(step.is_a(RestoreNode) for step in plan.steps)
-    if not is_restore or not first.is_a(StopNode, ArchiveData, RestoreNode, StartNode):
+    is_restore = any(isinstance(step.args, RestoreNode) for step in plan.steps)
+    if not is_restore or not isinstance(first.args, (StopNode, ArchiveData, RestoreNode, StartNode)):
         return []
     nodes = [first.node]
     for step in plan.steps[index + 1 :]:
         if step.verb != first.verb or step.node in nodes:
             break
         nodes.append(step.node)
-    if first.is_a(StopNode) and (leader := state.leader_row) is not None and leader.node is not None:
+    if (
+        isinstance(first.args, StopNode)
+        and (leader := state.leader_row) is not None
+        and leader.node is not None
+    ):
         if len(nodes) > quorum_of(len(state.voters)):
             # The cluster still serves after this stop.
             return []

@@ -11,14 +11,12 @@ from etcdtui.model.notes import Note, Topic, effect, warning
 from etcdtui.model.state.quorum import is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import name_list, plural
 from etcdtui.model.unknown import Unknown
-from etcdtui.ops.arguments.base import VERBS, Trait
+from etcdtui.ops.arguments.base import Trait, UnknownStep
 from etcdtui.ops.arguments.cluster import Settled
-from etcdtui.ops.arguments.expectations import WritesKept
 from etcdtui.ops.arguments.maintenance import Defragment, DisarmAlarm, VerifyWrites
 from etcdtui.ops.arguments.members import AddMember, PromoteMember, RemoveMember
 from etcdtui.ops.arguments.nodes import (
     DataIsOlder,
-    KeepsData,
     KillNode,
     RestartNode,
     StartAll,
@@ -27,7 +25,7 @@ from etcdtui.ops.arguments.nodes import (
     StopNode,
 )
 from etcdtui.ops.arguments.rolling import MoveLeader
-from etcdtui.ops.engine.answers import Answer
+from etcdtui.ops.engine.answers import KEEPS_DATA, WRITES_KEPT, Answer
 from etcdtui.ops.engine.assurances import LEADER_HAS_ALL, Stake
 from etcdtui.ops.engine.cancelling import left_down
 from etcdtui.ops.engine.executors import only_reads
@@ -74,7 +72,7 @@ def _doubts(plan: Plan, verdicts: Sequence[Answer], state: ClusterState | None) 
     """Return the losses that are known or possible, or else the stakes that lack an assurance."""
     stated = _stated(plan, Topic.LOSS)
     # A comparison of copies states its loss in a note.
-    refused = [v for v in verdicts if _protects_data(v) and not (stated and v.check.is_a(WritesKept))]
+    refused = [v for v in verdicts if _protects_data(v) and not (stated and v.check == WRITES_KEPT)]
     if refused:
         return [warning("possible, as explained above"), *stated]
     if stated:
@@ -83,9 +81,9 @@ def _doubts(plan: Plan, verdicts: Sequence[Answer], state: ClusterState | None) 
         return [warning("possible: the current data is taken out of service")]
     if deleting := [step for step in plan.steps if step.has(Trait.DELETES_DATA)]:
         return [warning(f"data is deleted in {_name_steps(deleting)}")]
-    if unknown := [step for step in plan.steps if step.verb not in VERBS]:
+    if unknown := [step for step in plan.steps if isinstance(step.args, UnknownStep)]:
         return [warning(f"not checked: {_name_steps(unknown)}")]
-    if state is None or any(not v.ok and v.check.is_a(Settled) for v in verdicts):
+    if state is None or any(not v.ok and v.check == Settled.name for v in verdicts):
         return [warning("not checked: the cluster has not been read completely")]
     return [
         warning(f"not checked for {name_list(nodes)}: {basis.reason}")
@@ -95,7 +93,9 @@ def _doubts(plan: Plan, verdicts: Sequence[Answer], state: ClusterState | None) 
 
 
 def _protects_data(verdict: Answer) -> bool:
-    return not verdict.ok and (verdict.loses_data or verdict.check.is_a(KeepsData, DataIsOlder, WritesKept))
+    return not verdict.ok and (
+        verdict.loses_data or verdict.check in (KEEPS_DATA, DataIsOlder.name, WRITES_KEPT)
+    )
 
 
 def _reassurance(plan: Plan, state: ClusterState | None) -> Note:
@@ -136,7 +136,10 @@ def _writes(plan: Plan, state: ClusterState | None) -> Note:
         return warning(f"stop at step {number}, until a quorum serves again")
     if state.alarms:
         return warning("already fail: an alarm is active")
-    if any(step.is_a(MoveLeader) or state.leader_id in _taken_down(step, state) for step in plan.steps):
+    if any(
+        isinstance(step.args, MoveLeader) or state.leader_id in _taken_down(step, state)
+        for step in plan.steps
+    ):
         return effect("pause briefly while the leader changes")
     return effect("continue")
 
@@ -149,12 +152,12 @@ def _first_step_without_quorum(plan: Plan, state: ClusterState) -> int:
     for number, step in enumerate(plan.steps, 1):
         down = _taken_down(step, state)
         # A new voter counts before it has started.
-        joining = (add := step.args_of(AddMember)) is not None and not add.learner
-        if step.is_a(RemoveMember):
+        joining = isinstance(step.args, AddMember) and not step.args.learner
+        if isinstance(step.args, RemoveMember):
             voters -= down
         if (down or joining) and len(serving - down) + joined < quorum_of(len(voters) + joined + joining):
             return number
-        joined += joining or step.is_a(PromoteMember)
+        joined += joining or isinstance(step.args, PromoteMember)
         if step.has(Trait.STOPS):
             serving -= down
         elif step.has(Trait.STARTS | Trait.RESTARTS):
@@ -164,7 +167,7 @@ def _first_step_without_quorum(plan: Plan, state: ClusterState) -> int:
 
 def _taken_down(step: Step, state: ClusterState) -> set[int | None]:
     """Return the IDs of the voters that do not serve during a step."""
-    is_disruptive = step.has(Trait.STOPS | Trait.RESTARTS) or step.is_a(Defragment)
+    is_disruptive = step.has(Trait.STOPS | Trait.RESTARTS) or isinstance(step.args, Defragment)
     return _voters_of(step, state) if is_disruptive else set()
 
 
@@ -183,7 +186,9 @@ def _undo(plan: Plan) -> Note:
         step
         for step in plan.steps
         if not (
-            step.is_a(*_TRANSIENT) or step.has(Trait.NOTHING_TO_UNDO | Trait.AUXILIARY) or only_reads([step])
+            isinstance(step.args, _TRANSIENT)
+            or step.has(Trait.NOTHING_TO_UNDO | Trait.AUXILIARY)
+            or only_reads([step])
         )
     ]
     if final := [step for step in plan.steps if step.final or step.has(Trait.DELETES_DATA)]:

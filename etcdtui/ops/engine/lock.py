@@ -33,7 +33,7 @@ from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.engine.answers import Answer, Lift, Pass, Refusal
 from etcdtui.ops.engine.consent import CHANGE_LOCK
 from etcdtui.ops.engine.executors import Context, Lock, required_lock
-from etcdtui.ops.engine.plan import Check, Plan, Step
+from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.audit import who
 from etcdtui.providers.base import Provider, boottime
@@ -258,7 +258,7 @@ class _Lease(NamedTuple):
 
 def check_lock(lock: ChangeLock, context: Context) -> Answer:
     """Check for the review whether a plan could take the lock. Read-only; may block for a few seconds."""
-    return replace(_judge_lock(lock, context), check=Check(CHANGE_LOCK, {"key": lock.key}))
+    return replace(_judge_lock(lock, context), check=CHANGE_LOCK)
 
 
 def _judge_lock(lock: ChangeLock, context: Context) -> Answer:

@@ -12,7 +12,7 @@ from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import split
 from etcdtui.ops.engine.node_data import read_data
-from etcdtui.ops.engine.plan import Plan
+from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.providers.base import Provider
 
 _NOT_NODES = (
@@ -50,8 +50,7 @@ def with_current_node_names(plan: Plan, state: ClusterState) -> Plan:
             return [rename(item) for item in value]
         return names.get(value, value) if isinstance(value, str) else value
 
-    data = plan.to_json()
-    steps = Plan.from_json({**data, "steps": rename(data["steps"])}).steps
+    steps = tuple(Step.from_json(rename(step.to_json())) for step in plan.steps)
     row = state.row_by_key(plan.target) or state.find(plan.target.removeprefix("node:"))
     target = row.key if row and plan.target else plan.target
     return replace(plan, steps=steps, options=options, target=target)

@@ -19,42 +19,41 @@ Stored plans and audit logs keep some terms that the code and the documentation 
 - ``data.salvage``: save the database of a stopped node as a snapshot
 """
 
-import json
-import time
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
-from datetime import UTC, datetime
 from enum import Enum, StrEnum
-from pathlib import Path
 from typing import Any
 
 import msgspec
+from msgspec import UNSET, structs
 
 from etcdtui import exit_codes
-from etcdtui.errors import PlanStale, UsageError, os_errors
+from etcdtui.errors import PlanStale
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.cluster_names import shorten
 from etcdtui.model.identity import Identity, was_recreated
 from etcdtui.model.location import Location
-from etcdtui.model.notes import Note, NoteKind, StepResult
+from etcdtui.model.notes import Note, StepResult
 from etcdtui.model.state.service import Condition
 from etcdtui.model.text import sanitize
-from etcdtui.ops.arguments.base import CHECKS, VERBS, Arguments, CheckArgs, StepArgs, Trait
-from etcdtui.ops.arguments.base import Args as Args
-from etcdtui.ops.arguments.cluster import Wait
+from etcdtui.ops.arguments.base import (
+    CHECKS,
+    VERBS,
+    Args,
+    Arguments,
+    CheckArgs,
+    StepArgs,
+    Trait,
+    UnknownCheck,
+    UnknownStep,
+)
+from etcdtui.ops.arguments.cluster import Settled, Wait
 from etcdtui.ops.arguments.purposes import Purpose, purpose_of
-from etcdtui.ops.engine.answers import AnyCheck as AnyCheck
-from etcdtui.ops.engine.answers import Check as Check
+from etcdtui.ops.arguments.rolling import HealthyAgain
 from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.assurances import Assurance
 from etcdtui.ops.engine.data_seen import DataSeen
-from etcdtui.ops.engine.plan_migration import notes_of, saved_plan
-from etcdtui.paths import read_private
 from etcdtui.providers.operation import Operation, StartMethod
-
-
-def checks(*items: AnyCheck) -> tuple[Check, ...]:
-    return tuple(map(Check.of, items))
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,16 +72,15 @@ class Expected:
 class Step:
     """One request or command in a plan."""
 
-    verb: str
-    """The name of the step's executor, for example ``node.stop``."""
-    args: Args
+    args: StepArgs
+    """Its class is the kind of step, and selects the executor."""
     title: str
     """A short description for the operator."""
     call: str
     """One readable line: the request to etcd, or `Operation.summary`."""
-    guards: tuple[Check, ...] = ()
+    guards: tuple[CheckArgs, ...] = ()
     """The preconditions that need the planner's arguments. Others apply by the step's verb."""
-    verify: Check | None = None
+    verify: CheckArgs | None = None
     """Evaluated on fresh cluster states after the step, until it passes."""
     verify_timeout: float = 30.0
     """The step fails if its verification does not pass within this many seconds."""
@@ -105,26 +103,16 @@ class Step:
         title: str,
         call: str | Operation,
         *,
-        guards: Iterable[AnyCheck] = (),
-        verify: AnyCheck | None = None,
+        guards: Iterable[CheckArgs] = (),
+        verify: CheckArgs | None = None,
         verify_timeout: float = 30.0,
         undo: Step | None = None,
         final: bool = False,
         again: bool = False,
     ) -> Step:
-        """Return a step with typed arguments. Raises ProviderError if the operation's check refuses it."""
-        check = None if verify is None else Check.of(verify)
-        step = cls(
-            args.verb, args.stored(), title, "", checks(*guards), check, verify_timeout, undo, final, again
-        )
+        """Return a step for a call. Raises ProviderError if the operation's check refuses it."""
+        step = cls(args, title, "", tuple(guards), verify, verify_timeout, undo, final, again)
         return step.with_call(call)
-
-    def is_a(self, *kinds: type[StepArgs]) -> bool:
-        return any(self.verb == kind.verb for kind in kinds)
-
-    def args_of[A: StepArgs](self, kind: type[A]) -> A | None:
-        """Return the typed arguments, or None if the step has another verb."""
-        return kind.read(self.args) if self.is_a(kind) else None
 
     def with_call(self, call: str | Operation) -> Step:
         """Return the step with another operation for its review. A string only describes the same one."""
@@ -136,28 +124,38 @@ class Step:
     def with_start(self, method: StartMethod | None) -> Step:
         return replace(self, expects=replace(self.expects, start=method))
 
-    def with_args(self, args: StepArgs) -> Step:
-        """Return the step with changed arguments of the same verb."""
-        return replace(self, args={**self.args, **args.stored()})
+    def with_fields(self, **fields: Any) -> Step:
+        """Return the step with other values for some of its arguments."""
+        return replace(self, args=structs.replace(self.args, **fields))
 
     def has(self, traits: Trait) -> bool:
-        """Return whether the verb has any of these traits."""
-        return self.verb in VERBS and bool(VERBS[self.verb].traits_of(self.args) & traits)
+        """Return whether the step has any of these traits."""
+        return self.args.has(traits)
 
     def awaits(self, kind: type[CheckArgs]) -> bool:
         """Return whether the step has this kind of verification."""
-        return self.verify is not None and self.verify.is_a(kind)
+        return isinstance(self.verify, kind)
+
+    @property
+    def verb(self) -> str:
+        """The stored name of its kind, for example ``node.stop``."""
+        return self.args.verb
 
     @property
     def node(self) -> str:
         """The argument ``node``; empty if the step has none."""
-        return str(self.args.get("node") or "")
+        return getattr(self.args, "node", None) or ""
 
     @property
     def member(self) -> int | None:
         """The argument ``member``; None if the step has none, or its member has not been added yet."""
-        member: int | None = self.args.get("member")
-        return member
+        member = getattr(self.args, "member", None)
+        return member if isinstance(member, int) else None
+
+    @property
+    def peer_urls(self) -> tuple[str, ...]:
+        """The argument ``peer_urls``; empty if the step has none."""
+        return getattr(self.args, "peer_urls", None) or ()
 
     @property
     def own_undo(self) -> Step | None:
@@ -165,19 +163,86 @@ class Step:
 
         Such a step plans the argument ``own`` as False, and its executor sets it when it makes the change.
         """
-        return self.undo if self.args.get("own", True) else None
+        return self.undo if getattr(self.args, "own", True) else None
+
+    def to_json(self) -> dict[str, Any]:
+        return {
+            "verb": self.verb,
+            "args": self.args.stored(),
+            "title": self.title,
+            "call": self.call,
+            "guards": [_stored_check(check) for check in self.guards],
+            "verify": None if self.verify is None else _stored_check(self.verify),
+            "verify_timeout": self.verify_timeout,
+            "undo": None if self.undo is None else self.undo.to_json(),
+            "final": self.final,
+            "again": self.again,
+            "commands": self.commands,
+            "expects": asdict(self.expects),
+        }
+
+    @classmethod
+    def from_json(cls, data: object) -> Step:
+        """Return a step from untrusted JSON in the current format. Raises ValueError."""
+        stored = msgspec.convert(data, dict[str, Any])
+        parts = msgspec.convert(stored, _StoredParts)
+        rest = msgspec.convert({**stored, "args": {}, "guards": (), "verify": None, "undo": None}, cls)
+
+        kind = VERBS.get(parts.verb)
+        return replace(
+            rest,
+            args=_typed(kind, parts.verb, parts.args) if kind else UnknownStep(parts.verb, parts.args),
+            guards=tuple(check.typed(verifies=False) for check in parts.guards),
+            verify=None if parts.verify is None else parts.verify.typed(verifies=True),
+            undo=None if parts.undo is None else cls.from_json(parts.undo),
+        )
+
+
+class _StoredCheck(msgspec.Struct):
+    name: str
+    args: Args = {}
+
+    def typed(self, *, verifies: bool) -> CheckArgs:
+        if self.name not in CHECKS:
+            return UnknownCheck(self.name, self.args)
+        kind = CHECKS[self.name][0]
+        if self.name == Settled.name:
+            # The only name that two classes share.
+            kind = HealthyAgain if verifies else Settled
+        return _typed(kind, self.name, self.args)
+
+
+class _StoredParts(msgspec.Struct):
+    """The parts of a stored step whose class depends on a name beside them, which msgspec cannot decode."""
+
+    verb: str
+    args: Args
+    guards: tuple[_StoredCheck, ...] = ()
+    verify: _StoredCheck | None = None
+    undo: Args | None = None
+
+
+def _typed[A: Arguments](kind: type[A], name: str, args: Args) -> A:
+    try:
+        return kind.read(args)
+    except msgspec.ValidationError as error:
+        raise ValueError(f"the arguments of {name}: {error}") from None
+
+
+def _stored_check(check: CheckArgs) -> dict[str, Any]:
+    return {"name": check.name, "args": check.stored()}
 
 
 def all_args[A: StepArgs](steps: Iterable[Step], kind: type[A]) -> list[A]:
-    """Return the typed arguments of the steps that have this verb."""
-    return [args for step in steps if (args := step.args_of(kind)) is not None]
+    """Return the arguments of the steps of one kind."""
+    return [step.args for step in steps if isinstance(step.args, kind)]
 
 
 WAIT_CALL = "Maintenance.Status of every endpoint"
 """The `Step.call` of a step that only waits for its verification."""
 
 
-def wait_step(title: str, check: AnyCheck, timeout: float, guards: Iterable[AnyCheck] = ()) -> Step:
+def wait_step(title: str, check: CheckArgs, timeout: float, guards: Iterable[CheckArgs] = ()) -> Step:
     """Return a step that only waits until its verification passes."""
     return Step.of(Wait(), title, WAIT_CALL, guards=guards, verify=check, verify_timeout=timeout)
 
@@ -213,8 +278,6 @@ class Plan:
     cluster_id: int | None
     """The plan stops if the endpoints belong to another cluster. None if the ID was unknown."""
     steps: tuple[Step, ...]
-    consequences: tuple[str, ...] = ()
-    """The `notes` as lines of text, for JSON output. It is read only if a plan is created without notes."""
     member_ids: tuple[int, ...] = ()
     """The affected members; each must still be in the member list."""
     dangerous: bool = False
@@ -229,8 +292,6 @@ class Plan:
     """If one of the first N steps fails, they are undone immediately, so that no node stays stopped."""
     members: tuple[int, ...] | None = None
     """IDs of all members at planning time; None if the member list was unknown."""
-    place: str = ""
-    """A copy of `Location.uid` for the JSON output. Plans of earlier releases have only this."""
     clusters: tuple[int, ...] = ()
     """IDs of the clusters whose data the nodes held at planning time. The plan touches no other data."""
     target: str = ""
@@ -246,8 +307,6 @@ class Plan:
     mode: Mode = Mode.FRESH
     is_mid_rebuild: bool = False
     """Whether the plan continues a rebuild that has begun to move data, so that the nodes differ."""
-    stored_at: tuple[int, int] | None = None
-    """Only in the plans of earlier releases. `data_seen` has taken its place."""
     location: Location = field(default_factory=Location)
     """`ClusterState.location`, which distinguishes clusters with the same ID."""
     data_seen: DataSeen | None = None
@@ -264,12 +323,8 @@ class Plan:
     """The proofs for the review's line about data loss. They are not stored, so each review needs its own."""
 
     def __post_init__(self) -> None:
-        object.__setattr__(self, "location", self.location.with_place(self.place))
-        object.__setattr__(self, "place", self.location.uid)
         object.__setattr__(self, "undoes", self.mode in (Mode.UNDO, Mode.RESUMED_UNDO))
         object.__setattr__(self, "subject", self.subject if self.origin and self.subject else self.title)
-        object.__setattr__(self, "notes", self.notes or notes_of(self.consequences))
-        object.__setattr__(self, "consequences", tuple(line for note in self.notes for line in _lines(note)))
 
     @property
     def short_name(self) -> str:
@@ -290,7 +345,6 @@ class Plan:
         """Return whether the plan is for a cluster in another place, whatever its ID."""
         if was_recreated(self.location.uid, state.location):
             return True
-        # Plans of earlier releases have no location.
         planned = Identity(self.cluster_name, location=self.location)
         return bool(self.location) and not Identity.of(state).owns(planned)
 
@@ -341,24 +395,31 @@ class Plan:
         return any(step.has(traits) for step in self.steps)
 
     def to_json(self) -> dict[str, Any]:
-        values = asdict(self)
+        values = asdict(replace(self, steps=()))
         del values["is_ad_hoc"], values["assurances"]
-        return {**values, "refusals": [_stored_refusal(refusal) for refusal in self.refusals]}
+        return {
+            **values,
+            "steps": [step.to_json() for step in self.steps],
+            "refusals": [_stored_refusal(refusal) for refusal in self.refusals],
+        }
 
     @classmethod
     def from_json(cls, data: Mapping[str, Any]) -> Plan:
-        """Return a plan from untrusted JSON in the current format. Raises ValueError."""
+        """Return a plan from untrusted JSON in the current format. Raises KeyError or ValueError."""
         stored = msgspec.convert(data, dict[str, Any])
         refusals = msgspec.convert(stored.get("refusals", ()), list[dict[str, Any]])
+        steps = msgspec.convert(stored["steps"], list[Any])
 
-        plan = msgspec.convert({**stored, "refusals": (), "assurances": ()}, cls)
+        plan = msgspec.convert({**stored, "steps": (), "refusals": (), "assurances": ()}, cls)
         msgspec.convert({"options": plan.options}, dict[str, dict[str, str | int | float | bool]])
-        return replace(plan, refusals=tuple(map(_loaded_refusal, refusals)))
+        return replace(
+            plan, steps=tuple(map(Step.from_json, steps)), refusals=tuple(map(_loaded_refusal, refusals))
+        )
 
 
 def _stored_refusal(refusal: Refusal) -> dict[str, Any]:
     return {
-        "check": refusal.check.name,
+        "check": refusal.check,
         "reason": refusal.reason,
         "overridable": refusal.overridable,
         "loses_data": refusal.loses_data,
@@ -370,19 +431,14 @@ def _loaded_refusal(stored: Mapping[str, Any]) -> Refusal:
     lifts = {"loses_data": Lift.DATA_LOSS, "overridable": Lift.WAIVER, "final": Lift.NEW_PLAN}
     lift = next((lift for key, lift in lifts.items() if stored.get(key)), Lift.REPAIR)
     check, reason = msgspec.convert((stored.get("check"), stored.get("reason")), tuple[str, str])
-    return Refusal(reason, lift, check=Check(check))
+    return Refusal(reason, lift, check=check)
 
 
-def _lines(note: Note) -> tuple[str, ...]:
-    is_reviewed = note.kind is not NoteKind.SUGGESTION
-    return (note.labelled(), *(f"  {line}" for line in note.lines)) if is_reviewed else ()
-
-
-def with_guard(steps: Sequence[Step], check: AnyCheck) -> tuple[Step, ...]:
+def with_guard(steps: Sequence[Step], check: CheckArgs) -> tuple[Step, ...]:
     """Return the steps with this precondition on the first step."""
-    if Check.of(check) in steps[0].guards:
+    if check in steps[0].guards:
         return tuple(steps)
-    return (replace(steps[0], guards=checks(check, *steps[0].guards)), *steps[1:])
+    return (replace(steps[0], guards=(check, *steps[0].guards)), *steps[1:])
 
 
 def guarded_like(step: Step, following: Step) -> Step:
@@ -396,19 +452,18 @@ def bind_member(steps: Sequence[Step], peer_urls: Sequence[str], member: int) ->
     A later member on the same node gets the same peer URLs and name, but never the same ID.
     """
 
-    def bound(args: Args) -> Args:
-        same = args.get("member", 0) is None and list(args.get("peer_urls", ())) == list(peer_urls)
-        return {**args, "member": member} if same else args
-
-    def check(original: Check) -> Check:
-        return Check(original.name, bound(original.args))
+    def bound[A: Arguments](args: A) -> A:
+        is_open = getattr(args, "member", UNSET) is None
+        if is_open and getattr(args, "peer_urls", None) == tuple(peer_urls):
+            return structs.replace(args, member=member)
+        return args
 
     return tuple(
         replace(
             step,
             args=bound(step.args),
-            guards=tuple(map(check, step.guards)),
-            verify=check(step.verify) if step.verify else None,
+            guards=tuple(map(bound, step.guards)),
+            verify=None if step.verify is None else bound(step.verify),
             undo=bind_member((step.undo,), peer_urls, member)[0] if step.undo else None,
         )
         for step in steps
@@ -527,40 +582,6 @@ class Result:
         return exit_codes.WARNINGS if is_incomplete else exit_codes.OF_OUTCOME[self.outcome]
 
 
-FORMAT = 5
-"""Increment this when the fields of a plan change, and convert the old format in `plan_migration`."""
-MAX_BYTES = 4_000_000
-"""A size limit for plan files, in case a device or log file is given by mistake."""
-
-
-def plan_object(plan: Plan, profile: str) -> dict[str, Any]:
-    """Return the contents of a plan file, in the format that `read_file` reads."""
-    created = datetime.fromtimestamp(time.time(), UTC).isoformat(timespec="seconds")
-    return {"format": FORMAT, "made": created, "profile": profile, "plan": plan.to_json()}
-
-
-def read_file(path: Path) -> Plan:
-    """Read a plan file. Its steps are never run, only compared with the steps of a new plan.
-
-    Raises UsageError if the file is missing, damaged, not a plan, or in a newer format.
-    """
-    with os_errors(UsageError, f"{path}: cannot be read"):
-        raw = read_private(path, MAX_BYTES + 1)
-    try:
-        data = json.loads(raw) if len(raw) <= MAX_BYTES else None
-    except (ValueError, RecursionError) as error:
-        raise UsageError(f"{path}: {damaged(error)}") from None
-    if not isinstance(data, dict) or "plan" not in data or not isinstance(data.get("format"), int):
-        raise UsageError(f"{path}: not an etcdtui plan", "`etcdtui stop NODE --save FILE` writes one")
-    if data["format"] > FORMAT:
-        text = f"written by a newer etcdtui (format {data['format']}, this one reads up to {FORMAT})"
-        raise UsageError(f"{path}: {text}", "create the plan again")
-    try:
-        return Plan.from_json(saved_plan(data))
-    except (ValueError, KeyError, TypeError, AttributeError, RecursionError) as error:
-        raise UsageError(f"{path}: {damaged(error)}", "create the plan again") from None
-
-
 def check_plan(plan: Plan, state: ClusterState) -> None:
     """Raise PlanStale if the plan was created for another cluster or another membership."""
     if plan.cluster_name != state.name:
@@ -584,38 +605,3 @@ def check_plan(plan: Plan, state: ClusterState) -> None:
             f"the membership has changed since the plan was made: {changes}",
             "make a new plan",
         )
-
-
-def damaged(error: Exception) -> str:
-    """Briefly describe why a plan file cannot be parsed."""
-    if isinstance(error, json.JSONDecodeError):
-        return f"damaged: not valid JSON: {sanitize(error.msg)} in line {error.lineno}"
-    detail = f"{error.args[0]!r} is missing" if isinstance(error, KeyError) else str(error)
-    return f"damaged: {sanitize(detail, 160) or 'nested too deeply'}"
-
-
-def read_steps(data: object) -> tuple[Step, ...]:
-    """Return steps that can be run from untrusted JSON. Raises ValueError."""
-    steps = msgspec.convert(data, tuple[Step, ...])
-    for step in steps:
-        _validate(step)
-    return steps
-
-
-def _validate(step: Step) -> None:
-    """Check the types of all arguments. The runner refuses unknown verbs and checks."""
-    _require_one((VERBS[step.verb],) if step.verb in VERBS else (), step.verb, step.args)
-    for check in (*step.guards, *filter(None, (step.verify,))):
-        _require_one(CHECKS.get(check.name, ()), check.name, check.args)
-    if step.undo is not None:
-        _validate(step.undo)
-
-
-def _require_one(kinds: Sequence[type[Arguments]], name: str, args: Args) -> None:
-    for kind in kinds:
-        try:
-            kind.read(args)
-            return
-        except msgspec.ValidationError as error:
-            if kind is kinds[-1]:
-                raise ValueError(f"the arguments of {name}: {error}") from None

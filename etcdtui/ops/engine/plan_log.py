@@ -172,7 +172,7 @@ class PlanLog:
         """Record how far clients have written before a rebuild has stopped the old cluster."""
         seen = file.entry.plan.data_seen
         steps = self._plan.steps
-        if seen is None or any(step.is_a(ArchiveData) for step in steps[: index + 1]):
+        if seen is None or any(isinstance(step.args, ArchiveData) for step in steps[: index + 1]):
             return
         has_stopped = is_done and steps[index].has(Trait.STOPS)
         is_first = index == 0 and not is_done

@@ -1,18 +1,17 @@
-"""Converts the JSON of plans from earlier releases to the current format.
+"""Converts the JSON of plans in the formats 1 to 5 to the current format. Only `records.store` imports it.
 
 A saved plan is planned again from its action, row and options. An interrupted plan continues with its stored
-steps. `FORMAT` in `plan` and `store` changes whenever the fields change.
+steps.
 """
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict, replace
+from pathlib import Path
 from typing import Any
 
-from etcdtui import __version__
 from etcdtui.model.notes import Note, Topic, archived, effect, task, warning
-from etcdtui.model.redaction import without_variables
-from etcdtui.renamed import current_name_of
+from etcdtui.model.redaction import public_value, without_variables
 from etcdtui.suggestions import Command
 
 Json = Mapping[str, Any]
@@ -33,6 +32,18 @@ _OPTIONS = {
     "restore": {"snapshot": ("snapshot.check", "path"), "revision_bump": ("node.restore", "bump")},
 }
 """For each option of an action, the step verb and argument that contain its value in format 1."""
+_RENAMED_OPTIONS = {
+    "scale": {"discard": "delete_data"},
+    "defrag": {"share": "min_free_percent", "free": "min_free_bytes"},
+    "restore": {"bump": "revision_bump"},
+}
+
+_ANSWERS = frozenset({
+    "as-expected", "data-is-newer", "join-is-certain", "keeps-data", "new-cluster-unused", "no-corrupt-alarm",
+    "no-later-writes", "old-cluster-unused", "owner-paused", "owner-reverted", "pod-returns",
+    "records-readable", "room-for-restore", "shared-binary", "writes-kept",
+})  # fmt: skip
+"""The checks that steps used to list with their answer. The table of preconditions asks them again."""
 
 _ADDED = re.compile(r" is (?:learner|voter) ([0-9a-f]+)")
 """Extracts the added member's ID from the result of a format 1 step."""
@@ -58,17 +69,15 @@ _FINAL_FAILURE = re.compile(
 )
 
 
-def notes_of(lines: Iterable[str | Note]) -> tuple[Note, ...]:
-    """Convert the consequences of released plans and recipes, which mark their kind with a prefix."""
+def _notes(lines: Iterable[str]) -> list[Json]:
+    """Convert the `consequences` of a plan, which mark their kind with a prefix."""
     notes: list[Note] = []
     for line in lines:
-        if isinstance(line, Note):
-            notes.append(line)
-        elif line.startswith(" ") and notes:
+        if line.startswith(" ") and notes:
             notes[-1] = replace(notes[-1], lines=(*notes[-1].lines, line.removeprefix("  ")))
         else:
             notes.append(_note(line))
-    return tuple(notes)
+    return [asdict(note) for note in notes]
 
 
 def _note(line: str) -> Note:
@@ -97,35 +106,87 @@ def _mode(plan: Json) -> str:
     return "repeated" if plan.get("origin") else "fresh"
 
 
-def _without_commands(step: Json) -> Json:
-    return {**step, "commands": [], "undo": step.get("undo") and _without_commands(step["undo"])}
-
-
-def _without_secrets(step: Json) -> Json:
-    """Earlier releases have stored the whole command of a manually started process."""
+def _step(step: Json) -> Json:
+    """Drop the answers of preconditions, and hide the secrets that a step used to have."""
+    guards = [check for check in step.get("guards", ()) if check["name"] not in _ANSWERS]
     call = without_variables(step["call"]) if "start `" in step["call"] else step["call"]
-    return {**step, "call": call, "undo": step.get("undo") and _without_secrets(step["undo"])}
+    changed = {**step, "guards": guards, "call": call, "undo": step.get("undo") and _step(step["undo"])}
+
+    if settings := step.get("expects", {}).get("settings"):
+        hidden = {
+            name: [value and public_value(name, value) for value in values]
+            for name, values in settings.items()
+        }
+        changed["expects"] = {**step["expects"], "settings": hidden}
+    return changed
+
+
+def _plan(plan: Json, before: Sequence[Json] = ()) -> dict[str, Any]:
+    """Convert what saved and interrupted plans have in common."""
+    location = dict(plan.get("location", {}))
+    if plan.get("place"):
+        location["uid"] = plan["place"]
+
+    renamed = _RENAMED_OPTIONS.get(plan["action"], {})
+    options = {renamed.get(name, name): value for name, value in plan.get("options", {}).items()}
+    for name, resolved in _resolved_paths(options, [*before, *plan["steps"]]):
+        if _is_relative(options.get(name)):
+            options[name] = resolved
+
+    return {
+        **plan,
+        "steps": [_step(step) for step in plan["steps"]],
+        "notes": plan.get("notes") or _notes(plan.get("consequences", ())),
+        "location": location,
+        "options": options,
+    }
+
+
+def _is_relative(path: object) -> bool:
+    return isinstance(path, str) and "://" not in path and not Path(path).is_absolute()
+
+
+def _resolved_paths(options: Json, steps: Sequence[Json]) -> Iterator[tuple[str, str]]:
+    """Yield the names of options with the absolute paths that the steps use for them."""
+
+    def args_of(*verbs: str) -> list[Json]:
+        return [step["args"] for verb in verbs for step in steps if step["verb"] == verb]
+
+    if not args_of("backup.forget"):
+        for check in args_of("snapshot.check"):
+            yield "snapshot", check.get("copy_of") or check["path"]
+    for install in args_of("release.install"):
+        yield "release", install.get("source", "")
+    for setup in args_of("host.set-up"):
+        if setup["ca_key"]:
+            yield "ca_key", setup["ca_key"]
+    for save in args_of("v2.save", "data.salvage"):
+        yield "directory", str(Path(save["path"]).parent)
+
+    for edit in args_of("node.reconfigure", "certs.local"):
+        for leaf in edit.get("args", {}).get("leaves", ()):
+            key_node, key_path = leaf.get("ca_key", ("", ""))
+            if not key_node and _ends_with(Path(key_path), options.get("ca_key")):
+                yield "ca_key", key_path
+            for directory in Path(leaf["source"][0]).parents if leaf.get("source") else ():
+                if _ends_with(directory, options.get("from")):
+                    yield "from", str(directory)
+
+
+def _ends_with(path: Path, typed: str | None) -> bool:
+    parts = Path(typed or "").parts
+    return bool(parts) and path.parts[-len(parts) :] == parts
 
 
 def saved_plan(data: Json) -> Json:
-    """Return the plan in a plan file of any format. Raises KeyError, TypeError or ValueError."""
+    """Return the plan in a plan file. Raises KeyError, TypeError or ValueError."""
     plan = dict(data["plan"])
     if data["format"] == 1:
         members = data.get("members")
         plan["members"] = None if members is None else [int(word, 16) for word in members]
         plan["target"] = _target(plan)
         plan["options"] = _options(plan)
-    command = plan["action"].removesuffix("-node")
-    renamed = {name: current_name_of(command, _flag(name)) for name in plan["options"]}
-    return {**plan, "options": {_field(renamed[name]): value for name, value in plan["options"].items()}}
-
-
-def _flag(name: str) -> str:
-    return f"--{name.replace('_', '-')}"
-
-
-def _field(flag: str) -> str:
-    return flag.removeprefix("--").replace("-", "_")
+    return _plan(plan)
 
 
 def _target(plan: Json) -> str:
@@ -153,19 +214,14 @@ def _options(plan: Json) -> dict[str, Any]:
 
 
 def interrupted_plan(data: Json) -> Json:
-    """Return the JSON of a stored plan of any format. Raises KeyError, TypeError or ValueError."""
-    plan = {**data["plan"], "steps": [_without_secrets(step) for step in data["plan"]["steps"]]}
-    data = {**data, "plan": plan, "before": [_without_secrets(step) for step in data["before"]]}
-    if data.get("version") != __version__:
-        # Another version has other scripts. The review must not show them, nor the runner expect them.
-        plan = {**data["plan"], "steps": [_without_commands(step) for step in data["plan"]["steps"]]}
-        data = {**data, "plan": plan, "before": [_without_commands(step) for step in data["before"]]}
+    """Return the JSON of a stored plan. Raises KeyError, TypeError or ValueError."""
+    before = [_step(step) for step in data["before"]]
+    data = {**data, "plan": _plan(data["plan"], before), "before": before}
     if data.get("format") in (1, 2, 3):
         data = {**data, "plan": {**data["plan"], "mode": _mode(data["plan"])}}
     if data.get("format") not in (1, 2):
         return data
     plan = _with_subject(data["plan"])
-    before = data["before"]
     if data["format"] == 1:
         added = _added(plan["steps"], data["states"])
         plan["steps"] = [_with_member(step, added) for step in plan["steps"]]

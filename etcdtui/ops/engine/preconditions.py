@@ -16,15 +16,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.base import CheckArgs, StepArgs
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.answers import (
-    Answer,
-    Check,
-    Lift,
-    Refusal,
-    refusal_of,
-    refusals_in,
-    warns,
-)
+from etcdtui.ops.engine.answers import Answer, Lift, Refusal, refusal_of, refusals_in, warns
 from etcdtui.ops.engine.assurances import Assurance
 from etcdtui.ops.engine.cancelling import down_after
 from etcdtui.ops.engine.plan import Plan, Step
@@ -89,7 +81,7 @@ class Facts:
     """The errors from reading the records of the cluster's earlier data."""
     readers: dict[Any, Any] = field(default_factory=dict)
     """The cache of `reader`, by class."""
-    listed: Check | None = None
+    listed: CheckArgs | None = None
     """The entry of `Step.guards` to judge, if that is why the precondition is asked."""
 
     @property
@@ -111,7 +103,9 @@ class Facts:
 
     def arguments[C: CheckArgs](self, kind: type[C]) -> C:
         """Return the arguments that the planner has listed for this precondition."""
-        return kind.read(self.listed.args if self.listed else {})
+        if not isinstance(self.listed, kind):
+            raise TypeError(f"the precondition is not asked about a {kind.__name__}")
+        return self.listed
 
     def reader[R](self, kind: Callable[[Provider, ClusterState], R]) -> R:
         """Return the one reader of a class that all preconditions share, so that nothing is read twice."""
@@ -139,36 +133,18 @@ class Precondition:
 
     def occasions(self, facts: Facts) -> list[Facts]:
         """Return the facts for each time that it must be asked about `facts.steps`."""
-        verbs = [kind for kind in self.needed_by if issubclass(kind, StepArgs)]
-        if not self.needed_by or any(step.is_a(*verbs) for step in facts.steps):
+        if not self.needed_by or any(isinstance(step.args, self.needed_by) for step in facts.steps):
             return [facts]
         return [replace(facts, listed=check) for check in _listed_in(facts.steps) if self.takes(check)]
 
-    def takes(self, check: Check) -> bool:
-        return check.is_a(*(kind for kind in self.needed_by if issubclass(kind, CheckArgs)))
+    def takes(self, check: CheckArgs) -> bool:
+        return isinstance(check, self.needed_by)
 
 
 Table = Sequence[Precondition]
 
 
-def listed(
-    kind: type[CheckArgs] | str,
-    judge: Callable[[Any, ClusterState], Answer],
-    repeat: Repeat = Repeat.ONLY_BEFORE_STEP,
-) -> Precondition:
-    """Adapt a check of the released recipes, which gets its arguments and the state. No row uses this."""
-    name = kind if isinstance(kind, str) else kind.check
-
-    def check(facts: Facts) -> Answers:
-        for entry in _listed_in(facts.steps):
-            if entry.name == name:
-                args = entry.args if isinstance(kind, str) else kind.read(entry.args)
-                yield replace(judge(args, facts.state), check=entry)
-
-    return Precondition(name, (), check, repeat, is_live=True)
-
-
-def _listed_in(steps: Iterable[Step]) -> list[Check]:
+def _listed_in(steps: Iterable[Step]) -> list[CheckArgs]:
     return [check for step in steps for check in step.guards]
 
 
@@ -221,8 +197,9 @@ def _ask(precondition: Precondition, occasions: Iterable[Facts]) -> Evaluation:
             elif isinstance(answer, Refusal) and answer.takes_place_of_review and not precondition.is_live:
                 raise answer.as_error()
             else:
-                check = answer.check if answer.check.name else (facts.listed or Check(precondition.name))
-                named = replace(answer, reason=sanitize(answer.reason), check=check)
+                named = replace(
+                    answer, reason=sanitize(answer.reason), check=answer.check or precondition.name
+                )
                 if named not in answers:
                     answers.append(named)
     return Evaluation(tuple(answers), tuple(notes), tuple(assurances))
@@ -251,9 +228,9 @@ def _ask_live(table: Table, facts: Facts) -> list[Answer]:
     for check in _listed_in(remaining[:1]):
         if check.name not in known and not any(precondition.takes(check) for precondition in table):
             text = f"unknown safety check {sanitize(check.name)!r}: the plan is from another etcdtui version"
-            answers.append(Refusal(text, check=check))
+            answers.append(Refusal(text, check=check.name))
 
-    order = _listed_in(remaining)
+    order = [check.name for check in _listed_in(remaining)]
     return sorted(answers, key=lambda answer: order.index(answer.check) if answer.check in order else -1)
 
 
@@ -337,4 +314,4 @@ class RunningChecks:
             return _ask(precondition, occasions)
         except EtcdtuiError as error:
             # The same error would have refused a new plan.
-            return Evaluation((Refusal(sanitize(str(error)), check=Check(precondition.name)),))
+            return Evaluation((Refusal(sanitize(str(error)), check=precondition.name),))

@@ -28,7 +28,7 @@ def is_reusable(context: Context, state: ClusterState, polled_at: float) -> bool
 def takes_voter_away(step: Step) -> bool:
     """Return whether a step relies on the other voters, so that their poll must be its last read."""
     relies_on_others = any(guard.has(Trait.NEEDS_OTHER_VOTERS) for guard in step.guards)
-    return relies_on_others or step.is_a(RemoveMember)
+    return relies_on_others or isinstance(step.args, RemoveMember)
 
 
 def reusable_state(context: Context) -> ClusterState | None:

@@ -42,16 +42,7 @@ from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.action import member_ids
 from etcdtui.ops.engine.effects import has_taken_effect, undo_steps
 from etcdtui.ops.engine.node_names import with_current_node_names
-from etcdtui.ops.engine.plan import (
-    WAIT_CALL,
-    Args,
-    Mode,
-    Plan,
-    Step,
-    all_args,
-    bind_member,
-    wait_step,
-)
+from etcdtui.ops.engine.plan import WAIT_CALL, Mode, Plan, Step, all_args, bind_member, wait_step
 from etcdtui.ops.engine.records.lookup import belongs_to, is_same_place, moved_to
 from etcdtui.ops.engine.records.store import PlanStore, StepStatus, StoredPlan
 from etcdtui.ops.engine.safety.expectations import expect_members, replacement
@@ -80,7 +71,9 @@ class InterruptedPlan:
         """See `Plan.is_mid_rebuild`."""
         plan = self.entry.plan
         steps = (*self.entry.before, *plan.steps) if plan.undoes else self.executed
-        has_moved = any(s.is_a(ArchiveData, SaveStoppedNode) or s.has(Trait.REPLACES_DATA) for s in steps)
+        has_moved = any(
+            isinstance(s.args, (ArchiveData, SaveStoppedNode)) or s.has(Trait.REPLACES_DATA) for s in steps
+        )
         return has_moved and (Purpose.REBUILDS in plan.purpose or bool(plan.clusters))
 
     @property
@@ -130,7 +123,9 @@ class InterruptedPlan:
     def archives(self) -> tuple[Note, ...]:
         """The archives of data that the plan has created and that only this plan can move back."""
         notes = (
-            (*self.entry.plan.notes, *self.notes) if any(step.is_a(ArchiveData) for step in self.done) else ()
+            (*self.entry.plan.notes, *self.notes)
+            if any(isinstance(step.args, ArchiveData) for step in self.done)
+            else ()
         )
         return tuple(note for note in notes if note.topic is Topic.ARCHIVE)
 
@@ -155,10 +150,10 @@ def done_before(store: PlanStore, plan: Plan, state: ClusterState) -> tuple[Step
 
 def _only_verified(interrupted: InterruptedPlan, plan: Plan) -> list[Step]:
     """Return the steps that `_verify_only` has replaced, which a later resume must still know."""
-    awaited = [step.verify for step in plan.steps if plan.mode.continues and step.is_a(Wait)]
-    repeated = [_call(step) for step in plan.steps]
+    awaited = [step.verify for step in plan.steps if plan.mode.continues and isinstance(step.args, Wait)]
+    repeated = [step.args for step in plan.steps]
     begun = (step for step, mark in interrupted.open if mark is not StepStatus.PENDING)
-    return [step for step in begun if step.verify in awaited and _call(step) not in repeated]
+    return [step for step in begun if step.verify in awaited and step.args not in repeated]
 
 
 def interrupted_plans(store: PlanStore, state: ClusterState) -> tuple[InterruptedPlan, ...]:
@@ -204,7 +199,7 @@ def _is_superseded(entry: StoredPlan, store: PlanStore) -> bool:
         later = other.plan
         if other.saved <= entry.saved or not is_same_place(plan, later.cluster_name, later.location):
             continue
-        if not plan.location and was_recreated(plan.place, later.location):
+        if not plan.location and was_recreated(plan.location.uid, later.location):
             continue
         # If a clock was set back, the "later" plan may in fact have created this plan's cluster.
         if later.new_cluster_id is not None and later.new_cluster_id in (plan.cluster_id, *plan.clusters):
@@ -225,18 +220,11 @@ def _has_rebuilt(entry: StoredPlan) -> bool:
 
 
 def _updated(entry: StoredPlan, state: ClusterState) -> StoredPlan:
-    """Return the plan with today's names, and with the expected members that older formats lack."""
-    stored = [_without_answers(step) for step in (*entry.before, *entry.plan.steps)]
-    steps = expect_members(stored, entry.plan.members)
+    """Return the plan with today's names, and with each step tied to the plan's members."""
+    steps = expect_members((*entry.before, *entry.plan.steps), entry.plan.members)
     plan = with_current_node_names(replace(moved_to(entry.plan, state), steps=steps), state)
     count = len(entry.before)
     return replace(entry, plan=replace(plan, steps=plan.steps[count:]), before=plan.steps[:count])
-
-
-def _without_answers(step: Step) -> Step:
-    """Drop the answers of preconditions, which earlier releases have stored with the step."""
-    kept = tuple(check for check in step.guards if not check.has(Trait.NO_LONGER_LISTED))
-    return replace(step, guards=kept, undo=step.undo and _without_answers(step.undo))
 
 
 def _describe_interruption(entry: StoredPlan) -> str:
@@ -257,7 +245,8 @@ def with_member_id(interrupted: InterruptedPlan, state: ClusterState) -> Interru
     """
     entry = interrupted.entry
     for step, mark in interrupted.open:
-        if (add := step.args_of(AddMember)) is None or mark is StepStatus.PENDING or add.member is not None:
+        add = step.args
+        if not isinstance(add, AddMember) or mark is StepStatus.PENDING or add.member is not None:
             continue
         member = member_by_urls(state.members, add.peer_urls)
         if member is not None and not member.started:
@@ -270,7 +259,7 @@ def _is_gone(step: Step, state: ClusterState) -> bool:
     """Return whether a step would remove a member that is no longer in the member list."""
     listed = {member.id for member in state.members}
     known = state.members_known and not state.members_error
-    return step.is_a(RemoveMember) and known and step.member not in (None, *listed)
+    return isinstance(step.args, RemoveMember) and known and step.member not in (None, *listed)
 
 
 def serves_again(interrupted: InterruptedPlan, state: ClusterState) -> bool:
@@ -278,9 +267,11 @@ def serves_again(interrupted: InterruptedPlan, state: ClusterState) -> bool:
     plan = interrupted.entry.plan
     if not state.members_known or state.cluster_id == plan.new_cluster_id:
         return False
-    is_recovery = any(step.is_a(CopyData, ForceNewCluster) for step in (*interrupted.done, *plan.steps))
+    is_recovery = any(
+        isinstance(step.args, (CopyData, ForceNewCluster)) for step in (*interrupted.done, *plan.steps)
+    )
     # A recovery adds members only after it has archived the data of the old cluster.
-    has_grown = any(step.is_a(AddMember) for step in interrupted.executed)
+    has_grown = any(isinstance(step.args, AddMember) for step in interrupted.executed)
     recovered = is_recovery and (len(state.members) == 1 or has_grown)
     old = state.cluster_id in plan.clusters and not recovered
     return old and state.leader_id is not None and quorum_status(state).has_quorum
@@ -291,12 +282,12 @@ def _skip_to_new_cluster(interrupted: InterruptedPlan, state: ClusterState) -> I
     steps = interrupted.entry.plan.steps
     states = interrupted.entry.states
     for number, step in enumerate(steps):
-        if step.verify is not None and step.verify.is_a(NewClusterHealthy):
+        if isinstance(step.verify, NewClusterHealthy):
             if not run_check(step.verify, state).done:
                 break
             # Whoever started the nodes may not have restarted their dependents.
             done = (
-                old if earlier.is_a(ResetDependents) else replace(old, mark=StepStatus.DONE)
+                old if isinstance(earlier.args, ResetDependents) else replace(old, mark=StepStatus.DONE)
                 for earlier, old in zip(steps, states[:number], strict=False)
             )
             return replace(interrupted, entry=replace(interrupted.entry, states=(*done, *states[number:])))
@@ -398,26 +389,32 @@ def _start_again(interrupted: InterruptedPlan, state: ClusterState) -> list[Step
     """Return steps to restart the nodes that the plan had started and that have stopped since."""
     last = {step.node: step for step in interrupted.done if step.has(Trait.ON_OWN_NODE)}
     ended = {n.name for n in state.nodes if n.run_state.has_ended}
-    starts = [_repeat(step) for name, step in last.items() if step.is_a(StartNode) and name in ended]
-    if not starts or any(step.is_a(AddMember) for step in interrupted.executed):
+    starts = [
+        _repeat(step) for name, step in last.items() if isinstance(step.args, StartNode) and name in ended
+    ]
+    if not starts or any(isinstance(step.args, AddMember) for step in interrupted.executed):
         return starts
     # The starts of a rebuild do not wait for a leader, which the remaining steps need.
     waits = [step for step in interrupted.done if step.awaits(ServesAlone) or step.awaits(NewClusterHealthy)]
-    return [*starts, *(replace(step, guards=()) for step in waits[-1:] if step.is_a(Wait))]
+    return [*starts, *(replace(step, guards=()) for step in waits[-1:] if isinstance(step.args, Wait))]
 
 
 def _stop_again(interrupted: InterruptedPlan, state: ClusterState) -> list[Step]:
     """Return steps to stop nodes that are running again but must be stopped for the remaining steps."""
-    last = {step.node: step for step in interrupted.done if step.is_a(StopNode, StartNode)}
+    last = {step.node: step for step in interrupted.done if isinstance(step.args, (StopNode, StartNode))}
     needed = {step.node for step, _ in interrupted.open if step.has(Trait.NEEDS_STOPPED_NODE)}
     running = {n.name for n in state.nodes if n.run_state.has_process}
-    return [_repeat(step) for name, step in last.items() if step.is_a(StopNode) and name in needed & running]
+    return [
+        _repeat(step)
+        for name, step in last.items()
+        if isinstance(step.args, StopNode) and name in needed & running
+    ]
 
 
 def _scale_down_again(interrupted: InterruptedPlan, state: ClusterState) -> list[Step]:
     """Return the steps that begin the unfinished decommissionings of listed nodes. Their pods may be back."""
-    unfinished = {step.node for step, _ in interrupted.open if step.is_a(DecommissionNode)}
-    begun = {step.node: step for step in interrupted.done if step.is_a(DecommissionNode)}
+    unfinished = {step.node for step, _ in interrupted.open if isinstance(step.args, DecommissionNode)}
+    begun = {step.node: step for step in interrupted.done if isinstance(step.args, DecommissionNode)}
     return [_repeat(step) for name, step in begun.items() if name in unfinished and state.node(name)]
 
 
@@ -425,30 +422,32 @@ def _save_v2_again(interrupted: InterruptedPlan) -> list[Step]:
     """Return the step that saves the v2 keys, if a node still has its old data and so may have run since."""
     pending = (step for step, mark in interrupted.open if mark is StepStatus.PENDING)
     nodes = {archive.node for archive in all_args(pending, ArchiveData)}
-    saves = [
-        s for s in interrupted.done if (save := s.args_of(SaveV2Keys)) and nodes.intersection(save.nodes)
-    ]
-    return [replace(step, guards=()) for step in saves[:1]]
+    for step in interrupted.done:
+        if isinstance(step.args, SaveV2Keys) and nodes.intersection(step.args.nodes):
+            return [replace(step, guards=())]
+    return []
 
 
 def _check_v2_again(interrupted: InterruptedPlan) -> list[Step]:
     """Return the checks for v2 keys on the nodes that still run the old version, and so may have new keys."""
     pending = [step for step, mark in interrupted.open if mark is StepStatus.PENDING]
-    nodes = {step.node for step in pending if step.is_a(SwitchVersion, RestartWithVersion)}
-    done = {step.node: step for step in interrupted.done if step.is_a(CheckV2Store)}
+    nodes = {step.node for step in pending if isinstance(step.args, (SwitchVersion, RestartWithVersion))}
+    done = {step.node: step for step in interrupted.done if isinstance(step.args, CheckV2Store)}
     return [replace(step, guards=()) for node, step in done.items() if node in nodes]
 
 
 def _archive_again(interrupted: InterruptedPlan, step: Step) -> list[Step]:
     """Return steps to stop a node and archive its data again before it is prepared: it may have run since."""
-    if (prepare := step.args_of(PrepareNode)) is None:
+    prepare = step.args
+    if not isinstance(prepare, PrepareNode):
         return []
     node_steps = [done for done in interrupted.done if done.node == prepare.node]
-    archived = any(done.is_a(ArchiveOldData) for done in node_steps)
-    again = [_repeat(done) for done in node_steps if archived and done.is_a(StopNode, ArchiveOldData)]
+    archived = any(isinstance(done.args, ArchiveOldData) for done in node_steps)
+    again = [
+        _repeat(done) for done in node_steps if archived and isinstance(done.args, (StopNode, ArchiveOldData))
+    ]
     # By now the node belongs to the new member.
-    ref = {"member": prepare.member, "peer_urls": list(prepare.peer_urls)}
-    return [replace(done, args={**done.args, **ref}) for done in again]
+    return [done.with_fields(member=prepare.member, peer_urls=prepare.peer_urls) for done in again]
 
 
 def undo_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str) -> Plan:
@@ -462,22 +461,22 @@ def undo_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str) -
         text = f"cannot undo: {sanitize(final.title)!r} is irreversible"
         raise UsageError(text, "finish it", command=interrupted.command("resume"))
     steps: tuple[Step, ...] = ()
-    unadded = [list(add.peer_urls) for add in all_args(executed, AddMember) if add.member is None]
+    unadded = [add.peer_urls for add in all_args(executed, AddMember) if add.member is None]
     undone = undo_steps(executed, [step for step, mark in interrupted.open if mark is StepStatus.PENDING])
     in_use = _copies_in_use(interrupted, state)
     for step in undone:
         if executors.other_member(step, state) or replacement(step, state) or _is_gone(step, state):
             continue
-        if step.node in in_use and step.is_a(ArchiveData, UnarchiveData):
+        if step.node in in_use and isinstance(step.args, (ArchiveData, UnarchiveData)):
             continue
-        if "member" in step.args and step.args.get("peer_urls") in unadded:
+        if step.peer_urls and step.peer_urls in unadded:
             continue
         # Several steps can share an undo step, such as removing a member. Run it only the first time.
-        if all(_call(step) != _call(other) for other in steps):
+        if all(step.args != other.args for other in steps):
             steps += (_repeat(step),)
-    if not steps and (gone := next((s for s in undone if s.is_a(RemoveMember)), None)):
+    if not steps and (gone := next((s for s in undone if isinstance(s.args, RemoveMember)), None)):
         # The member was never added or is already gone, so the plan only verifies that.
-        check = MemberGone.read({**gone.args, "member": gone.member or 0})
+        check = MemberGone(gone.member or 0, gone.peer_urls, gone.node or None)
         steps = (wait_step(f"check: {gone.title}", check, 30.0),)
     changes = [
         step
@@ -527,8 +526,11 @@ def _copies_in_use(interrupted: InterruptedPlan, state: ClusterState) -> set[str
     """
     if not serves_again(interrupted, state):
         return set()
-    copied = {step.node for step in interrupted.executed if step.is_a(CopyData)}
-    if any(step.is_a(ForceNewCluster) and mark is StepStatus.PENDING for step, mark in interrupted.open):
+    copied = {step.node for step in interrupted.executed if isinstance(step.args, CopyData)}
+    if any(
+        isinstance(step.args, ForceNewCluster) and mark is StepStatus.PENDING
+        for step, mark in interrupted.open
+    ):
         return copied
     return copied & {row.node.name for row in state.voters if row.node and is_healthy_voter(state, row)}
 
@@ -537,14 +539,10 @@ def _without_repeats(steps: Sequence[Step]) -> list[Step]:
     """Remove the steps that a resumed plan repeated, keeping the first occurrence of each."""
     out: list[Step] = []
     for step in steps:
-        same = (_call(step), step.undo and _call(step.undo))
-        if all(same != (_call(other), other.undo and _call(other.undo)) for other in out):
+        same = (step.args, step.undo and step.undo.args)
+        if all(same != (other.args, other.undo and other.undo.args) for other in out):
             out.append(step)
     return out
-
-
-def _call(step: Step) -> tuple[str, Args]:
-    return step.verb, step.args
 
 
 def _progress_note(interrupted: InterruptedPlan) -> Note:
@@ -554,9 +552,7 @@ def _progress_note(interrupted: InterruptedPlan) -> Note:
 
 def _verify_only(step: Step) -> Step:
     """Return a step that only waits for the verification of a step that has already taken effect."""
-    return replace(
-        step, verb=Wait.verb, args={}, title=f"check: {step.title}", call=WAIT_CALL, commands=(), guards=()
-    )
+    return replace(step, args=Wait(), title=f"check: {step.title}", call=WAIT_CALL, commands=(), guards=())
 
 
 def _repeat(step: Step) -> Step:

@@ -100,7 +100,7 @@ def summary(
 
 def _failure(verdict: Refusal, consent: Consent, *, is_intended: bool) -> Remark:
     reason = sanitize(verdict.reason)
-    check = sanitize(verdict.check.name) if verdict.overridable else ""
+    check = sanitize(verdict.check) if verdict.overridable else ""
     if is_intended:
         # The line about writes states the outage.
         return Remark("outage", reason, is_detail=True, check=check)

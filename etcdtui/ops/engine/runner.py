@@ -33,13 +33,7 @@ from etcdtui.ops.engine.executors import (
     reporting_to,
 )
 from etcdtui.ops.engine.lock import held
-from etcdtui.ops.engine.plan import (
-    Check,
-    Outcome,
-    Plan,
-    Result,
-    Step,
-)
+from etcdtui.ops.engine.plan import Outcome, Plan, Result, Step
 from etcdtui.ops.engine.plan_log import PlanLog
 from etcdtui.ops.engine.preconditions import RunningChecks
 from etcdtui.ops.engine.recent_poll import is_reusable
@@ -167,7 +161,7 @@ class _Steps:
             is_waived = self._gate.consent.waives(CHANGE_LOCK)
             with held(lock, run.plan, run.context, self._note_lock, overridden=is_waived) as run.lock:
                 for reason in run.lock.waived:
-                    self._gate.waive([replace(Refusal(reason), check=Check(CHANGE_LOCK))])
+                    self._gate.waive([replace(Refusal(reason), check=CHANGE_LOCK)])
                 with self._hooks.read_ahead():
                     self._run_steps()
         except GuardRefused as error:

@@ -33,7 +33,7 @@ def _stakes(steps: Iterable[Step], state: ClusterState) -> Iterator[tuple[Stake,
 
 
 def _removes(step: Step) -> bool:
-    return step.is_a(RemoveMember) or step.has(Trait.NEEDS_MEMBER_DATA)
+    return isinstance(step.args, RemoveMember) or step.has(Trait.NEEDS_MEMBER_DATA)
 
 
 def _serves(name: str, state: ClusterState) -> bool:

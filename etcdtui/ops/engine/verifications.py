@@ -7,8 +7,7 @@ To add one, decorate a function with `@verification`.
 import math
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
-from functools import wraps
-from typing import Any, overload
+from typing import Any
 
 from msgspec import UNSET
 
@@ -20,7 +19,6 @@ from etcdtui.ops.arguments.base import CheckArgs
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.nodes import MemberDown, MemberHealthy, NodeRunState, NodesDown, OfNode
 from etcdtui.ops.engine.node_text import describe_node, node_detail
-from etcdtui.ops.engine.plan import AnyCheck, Args, Check
 
 RESPAWN_WATCH = 5.0
 """Seconds that a process must last if systemd has restarted its unit after a failure."""
@@ -45,32 +43,24 @@ class CheckResult:
     """Seconds after which the result changes if the cluster does not, so that it is checked again then."""
 
 
-Verification = Callable[[Args, ClusterState], CheckResult]
+Verification = Callable[[Any, ClusterState], CheckResult]
 VERIFICATIONS: dict[str, Verification] = {}
 
 
-@overload
 def verification[C: CheckArgs](
-    name: type[C],
-) -> Callable[[Callable[[C, ClusterState], CheckResult]], Callable[[C, ClusterState], CheckResult]]: ...
-@overload
-def verification(name: str) -> Callable[[Verification], Verification]: ...
-def verification(name: type[CheckArgs] | str) -> Callable[[Any], Any]:
-    """Register a verification by the class of its arguments. With a name, it gets the stored mapping."""
+    kind: type[C],
+) -> Callable[[Callable[[C, ClusterState], CheckResult]], Callable[[C, ClusterState], CheckResult]]:
+    """Register the verification of a kind of check."""
 
-    def register(function: Any) -> Any:
-        if isinstance(name, str):
-            VERIFICATIONS[name] = function
-        else:
-            VERIFICATIONS[name.check] = wraps(function)(lambda args, state: function(name.read(args), state))
+    def register(function: Callable[[C, ClusterState], CheckResult]) -> Verification:
+        VERIFICATIONS[kind.name] = function
         return function
 
     return register
 
 
-def run_check(check: AnyCheck, state: ClusterState) -> CheckResult:
+def run_check(check: CheckArgs, state: ClusterState) -> CheckResult:
     """Evaluate a verification. An unknown verification name fails permanently."""
-    check = Check.of(check)
     function = VERIFICATIONS.get(check.name)
     if function is None:
         return CheckResult(
@@ -78,7 +68,7 @@ def run_check(check: AnyCheck, state: ClusterState) -> CheckResult:
             text=f"this version of etcdtui has no verification {sanitize(check.name)!r}",
             lost=True,
         )
-    return function(check.args, state)
+    return function(check, state)
 
 
 def _find(args: OfNode, state: ClusterState) -> tuple[EndpointRow | None, Node | None]:

@@ -16,14 +16,14 @@ from etcdtui.model.notes import StepResult
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.state.space import largest_database, time_for
 from etcdtui.model.text import name_list, sanitize
-from etcdtui.ops.arguments.base import Arguments
+from etcdtui.ops.arguments.base import Args, Arguments
 from etcdtui.ops.arguments.nodes import NodeRunState
 from etcdtui.ops.arguments.rolling import HealthyAgain
 from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.arguments.settings import Restart as Restart
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, executor, report_progress
-from etcdtui.ops.engine.plan import Args, Step
+from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.ops.engine.waiting import WaitEnd, wait_for
 from etcdtui.ops.shared import written_files

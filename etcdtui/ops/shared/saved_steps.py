@@ -79,21 +79,25 @@ def _outline(plan: Plan, saved: Plan) -> list[_Change]:
     Titles and checks are omitted: they differ between releases.
     """
     # A plan may now keep v2 keys that it used to drop, but not the reverse.
-    may_save_v2 = not any(step.is_a(SaveV2Keys) for step in saved.steps)
+    may_save_v2 = not any(isinstance(step.args, SaveV2Keys) for step in saved.steps)
     optional = (
-        step for step in plan.steps if step.has(Trait.AUXILIARY) or (may_save_v2 and step.is_a(SaveV2Keys))
+        step
+        for step in plan.steps
+        if step.has(Trait.AUXILIARY) or (may_save_v2 and isinstance(step.args, SaveV2Keys))
     )
     ignored = {step.verb for step in optional}
     changing = [step for step in plan.steps if step.verb not in ignored and not only_reads([step])]
-    # The steps of earlier releases name their member less often.
-    unbound = {step.verb for step in saved.steps if "member" not in step.args}
+    # A saved step that names no member matches a step of any member.
+    unbound = {step.verb for step in saved.steps if step.member is None}
     changes = [
         _Change(verb, step.node, None if verb in unbound else step.member)
         for step in changing
         # Released versions restart a static pod in two steps.
-        for verb in ((StopNode.verb, StartNode.verb) if step.is_a(RestartNode) else (step.verb,))
+        for verb in ((StopNode.verb, StartNode.verb) if isinstance(step.args, RestartNode) else (step.verb,))
     ]
-    survivor = next((step.node for step in changing if step.is_a(CopyData, ForceNewCluster)), None)
+    survivor = next(
+        (step.node for step in changing if isinstance(step.args, (CopyData, ForceNewCluster))), None
+    )
     if Purpose.FROM_SURVIVOR not in plan.purpose or survivor is None:
         return changes
     # Releases rebuild the survivor in different ways, and archive the other nodes before or after that.

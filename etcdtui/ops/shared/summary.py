@@ -80,7 +80,7 @@ def _details(result: Result) -> Iterator[str]:
 def _first_snapshot(result: Result) -> Iterator[str]:
     """A plan that has gone wrong is the one whose snapshot may be needed."""
     for step, step_result in zip(result.plan.steps, result.step_results, strict=False):
-        if step.is_a(SaveFirst):
+        if isinstance(step.args, SaveFirst):
             yield step_result.text
 
 

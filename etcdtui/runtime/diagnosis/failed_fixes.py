@@ -63,7 +63,7 @@ def killed_members(directory: Path, state: ClusterState) -> dict[str, float]:
         for stored in PlanStore(directory).finished()
         if stored.outcome is Outcome.DONE and stored.plan.is_for(state)
         for step in stored.plan.steps
-        if step.is_a(KillNode)
+        if isinstance(step.args, KillNode)
     }
 
 
@@ -92,9 +92,11 @@ def _own_work(stored: StoredPlan, state: ClusterState) -> Iterator[OwnWork]:
             or (row.member and row.member_id == step.member)
         )
         # A kill simulates a crash, which should look like one.
-        if step.has(_STARTS) and not step.is_a(KillNode):
+        if step.has(_STARTS) and not isinstance(step.args, KillNode):
             yield OwnWork(began, ended, members)
-        elif step.is_a(MoveLeader) or (step.has(Trait.STOPS) and not step.is_a(KillNode)):
+        elif isinstance(step.args, MoveLeader) or (
+            step.has(Trait.STOPS) and not isinstance(step.args, KillNode)
+        ):
             yield OwnWork(began, ended, frozenset())
         began = ended
 

@@ -15,13 +15,12 @@ from etcdtui.model.findings.steps import has_general_step, with_step
 from etcdtui.model.health import Finding, Instruction, Remedy, Step
 from etcdtui.model.text import duration, sanitize
 from etcdtui.ops.arguments.cluster import OnlyCopy
-from etcdtui.ops.arguments.expectations import WritesKept
-from etcdtui.ops.arguments.nodes import DataIsOlder, KeepsData
+from etcdtui.ops.arguments.nodes import DataIsOlder
 from etcdtui.ops.engine.action import Kind, Request, Scope, prompts, values
-from etcdtui.ops.engine.answers import refusals_in
+from etcdtui.ops.engine.answers import KEEPS_DATA, WRITES_KEPT, refusals_in
 from etcdtui.ops.engine.consent import waivable
 from etcdtui.ops.engine.preconditions import Facts, current_answers
-from etcdtui.ops.preconditions import all_preconditions
+from etcdtui.ops.preconditions import PRECONDITIONS
 from etcdtui.ops.reach import plan_within_reach
 from etcdtui.ops.registry import ACTIONS, actions_for
 from etcdtui.ops.shared.nodes.restart_check import without_trials
@@ -34,7 +33,7 @@ from etcdtui.tasks import run_all
 PLANNING_TIMEOUT = 90.0
 """Seconds for planning the remedies of all findings. A replacement sends many commands over SSH."""
 _ACTION_IDS = {action.name: action.id for action in ACTIONS}
-_DATA_CHECKS = (DataIsOlder, KeepsData, OnlyCopy, WritesKept)
+_DATA_CHECKS = (DataIsOlder.name, KEEPS_DATA, OnlyCopy.name, WRITES_KEPT)
 
 
 class _DataAtRisk(GuardRefused):
@@ -87,11 +86,11 @@ class RemedyPlanner:
             options |= {prompt.name: prompt.proposal for prompt in form if prompt.name in missing}
         with without_trials():
             plan = plan_within_reach(action, replace(request, options=values(action, options)))
-        answers = current_answers(all_preconditions(), Facts(plan, plan.steps, request))
+        answers = current_answers(PRECONDITIONS, Facts(plan, plan.steps, request))
         refusals = refusals_in(answers)
         final = [verdict for verdict in refusals if not (remedy.override and verdict.overridable)]
         for verdict in final:
-            if verdict.loses_data or verdict.check.is_a(*_DATA_CHECKS):
+            if verdict.loses_data or verdict.check in _DATA_CHECKS:
                 raise _DataAtRisk(verdict.reason)
         if final:
             raise GuardRefused(final[0].reason)

@@ -36,7 +36,7 @@ from etcdtui.ops.engine.retry import retry_during_transition
 from etcdtui.ops.engine.safety.identity import is_same_cluster, removed_by
 from etcdtui.ops.engine.safety.starts import require_saved_starts
 from etcdtui.ops.pipeline import Situation, make_safe
-from etcdtui.ops.preconditions import all_preconditions
+from etcdtui.ops.preconditions import PRECONDITIONS
 from etcdtui.ops.reach import draft_plan, unlock_records
 from etcdtui.ops.registry import actions_for, find_action
 from etcdtui.ops.shared.backups import local_copies as snapshot_copies
@@ -44,7 +44,6 @@ from etcdtui.ops.shared.copies.reading import CopyReader
 from etcdtui.ops.shared.copies.successors import was_replaced_by
 from etcdtui.ops.shared.interrupted.reviewed_inputs import (
     find_unreviewed,
-    reviewed_options,
 )
 from etcdtui.ops.shared.nodes.read_ahead import moment_of_review
 from etcdtui.ops.shared.planners.choice import planner_for
@@ -268,7 +267,7 @@ class Planning:
                 unreadable_records=unreadable_records(),
             )
 
-        return RunningChecks(all_preconditions(), facts_of, self._reviewed_at.get(plan.id))
+        return RunningChecks(PRECONDITIONS, facts_of, self._reviewed_at.get(plan.id))
 
     def _check_other_console(self, error: EtcdtuiError) -> None:
         """Raise GuardRefused if another console is changing the cluster, which would explain the error.
@@ -292,7 +291,7 @@ class Planning:
         check_plan(plan, state)
         plan = with_current_node_names(plan, state)
         row = find_target(plan, state, self._session.provider) if plan.target else None
-        new_plan = self.prepare(plan.action, row, reviewed_options(plan, plan.steps), saved=plan.steps)
+        new_plan = self.prepare(plan.action, row, plan.options, saved=plan.steps)
         if not has_same_steps(self._action(plan.action), plan, new_plan, state, self._session.provider):
             steps = ", ".join(step.title for step in new_plan.steps)
             raise PlanStale(f"the steps have changed since the plan was saved: {steps}", "make a new plan")
@@ -340,12 +339,12 @@ class Planning:
         """
         facts = Facts(plan, plan.steps, Request(self._session.state(), self._session.provider))
         if self._lock is None or only_reads(plan.steps):
-            return current_answers(all_preconditions(), facts)
+            return current_answers(PRECONDITIONS, facts)
 
         if self._asked != plan.id:
             # Check the lock only once per plan. The check is slow, and the review is redrawn on every poll.
             self._asked, self._lock_verdict = plan.id, self._check_lock(plan, self._lock)
-        return current_answers(all_preconditions(), facts, self._lock_verdict)
+        return current_answers(PRECONDITIONS, facts, self._lock_verdict)
 
     def already_done(self, plan: Plan) -> str:
         """Return the reason a plan to start or stop nodes is no longer needed; empty if it is still needed.

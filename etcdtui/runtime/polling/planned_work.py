@@ -285,13 +285,13 @@ def _begun(entry: StoredPlan) -> Iterator[tuple[Step, PlannedCause]]:
     """Yield the steps that stop, start or add a member and have begun, each with its own effect."""
     for index, (step, state) in enumerate(zip(entry.plan.steps, entry.states, strict=True)):
         # A kill simulates a crash, which should look like one.
-        if state.mark not in ("begun", "done") or step.is_a(KillNode):
+        if state.mark not in ("begun", "done") or isinstance(step.args, KillNode):
             continue
         if step.has(Trait.STOPS | Trait.NEEDS_MEMBER_DATA) or step.awaits(NodeDecommissioned):
             yield step, PlannedCause((entry.id, index), Activity.STOPPING)
         elif step.has(Trait.STARTS | Trait.RESTARTS | Trait.JOINS):
             activity = Activity.JOINING if step.has(Trait.JOINS) else Activity.STARTING
-            starts = step.has(Trait.STARTS | Trait.RESTARTS) or step.is_a(SetSize)
+            starts = step.has(Trait.STARTS | Trait.RESTARTS) or isinstance(step.args, SetSize)
             yield (
                 step,
                 PlannedCause(
@@ -324,6 +324,4 @@ def _applies(step: Step, row: EndpointRow) -> bool:
     if row.member_id is not None and row.member_id == step.member:
         return True
     # A member that was just added has no name, and its node may not exist yet.
-    return row.member is not None and not set(row.member.peer_urls).isdisjoint(
-        step.args.get("peer_urls") or ()
-    )
+    return row.member is not None and not set(row.member.peer_urls).isdisjoint(step.peer_urls)

@@ -113,9 +113,9 @@ class _Numbered(NamedTuple):
 
 def _member(step: Step, rows: Sequence[EndpointRow]) -> str:
     """Return a step's node, or else its member. A step that only waits names it in its verification."""
-    for args in (step.args, step.verify.args if step.verify else {}):
-        node = args.get("node")
-        member = args.get("member")
+    for args in (step.args, step.verify):
+        node = getattr(args, "node", None)
+        member = getattr(args, "member", None)
         for row in rows:
             if (row.node and row.node.name == node) or (member and row.member_id == member):
                 return sanitize(row.node.name if row.node else row.name)

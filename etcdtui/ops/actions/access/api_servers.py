@@ -21,7 +21,7 @@ from etcdtui.ops.arguments.nodes import QuorumAfterLoss
 from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
-from etcdtui.ops.engine.plan import Plan, Step, checks
+from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.safety.service import read_dependents
 from etcdtui.ops.shared.clients import dependents, lockout
 from etcdtui.ops.shared.maintenance.executors import voter
@@ -60,7 +60,7 @@ def plan_allow(request: Request) -> Plan:
     notes = list(review_lines(provider, edits))
     if changes and restart is Restart.OFFLINE:
         notes.insert(0, warning("the members are restarted without checking their health in between"))
-        steps = (replace(steps[0], guards=checks(QuorumAfterLoss(nodes=tuple(changes)))), *steps[1:])
+        steps = (replace(steps[0], guards=(QuorumAfterLoss(nodes=tuple(changes)),)), *steps[1:])
     if not changes and (grant := _grant_step(request, clients, notes)):
         servers = read_dependents(provider, [client.node for client in clients])
         notes += servers.warnings()

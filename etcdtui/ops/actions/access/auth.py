@@ -32,7 +32,7 @@ from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.answers import Pass, Refusal
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
-from etcdtui.ops.engine.plan import Check, Plan, Step, all_args, checks
+from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.clients import lockout
 from etcdtui.ops.shared.maintenance.executors import voter
@@ -65,8 +65,8 @@ _DISABLE = Step.of(DisableAuth(own=False), "disable authentication", "Auth.AuthD
 
 
 def _switch_step(step: Step, undo: Step | None) -> Step:
-    guards = checks(CanChangeUsers())
-    healthy = Check.of(ClusterHealthy())
+    guards = (CanChangeUsers(),)
+    healthy = ClusterHealthy()
     return replace(step, guards=guards, verify=healthy, verify_timeout=SETTLE_TIMEOUT, undo=undo, again=True)
 
 

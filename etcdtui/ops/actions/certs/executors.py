@@ -10,6 +10,7 @@ from etcdtui.ops.actions.certs.issuing import (
     new_files,
     record_round,
 )
+from etcdtui.ops.arguments.base import Args
 from etcdtui.ops.arguments.certs import (
     NewFiles,
     RecordRound,
@@ -21,7 +22,6 @@ from etcdtui.ops.arguments.certs import (
     TryKubectl,
 )
 from etcdtui.ops.engine.executors import Context, executor
-from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.engine.verifications import CheckResult
 from etcdtui.ops.shared.reconfigure import producer, verifier
 from etcdtui.providers.capabilities import control_planes

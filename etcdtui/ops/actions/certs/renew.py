@@ -16,11 +16,12 @@ from etcdtui.ops.actions.certs.inventory import HERE, File, InputRefused, Invent
 from etcdtui.ops.actions.certs.issuing import files_of, handshake
 from etcdtui.ops.actions.certs.options import DaysOption, RenewOptions
 from etcdtui.ops.actions.certs.supplied import supplied_files
+from etcdtui.ops.arguments.base import CheckArgs
 from etcdtui.ops.arguments.certs import NewFiles, NewLeaf, Port, ReplaceLocalFiles
 from etcdtui.ops.arguments.cluster import HasQuorum
 from etcdtui.ops.arguments.settings import Restart
 from etcdtui.ops.engine.action import Request, make_plan
-from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
+from etcdtui.ops.engine.plan import Plan, Step, wait_step
 from etcdtui.ops.shared.reconfigure import NodeChange, change_steps
 from etcdtui.providers.certs.issue import general_names, renewed_until, utc_now
 from etcdtui.providers.certs.parse import describe, is_named, load, pem, trust_anchor, trust_path
@@ -52,7 +53,7 @@ class FileChange(NodeChange):
 def plan_renewal(request: Request) -> Plan:
     """Plan to reissue the certificates, or to install those that the operator supplies."""
     options = RenewOptions.of(request)
-    guards = tuple[Check, ...]()
+    guards = tuple[CheckArgs, ...]()
     if options.from_ and (options.ca_key or options.days is not None):
         raise UsageError(
             f"{Option('from')} installs finished certificates",

@@ -171,7 +171,7 @@ class _Planner:
             steps += [*file_steps(request, self._bundle_changes([HERE])), *restarts]
             steps += self._restart_neighbors(notes)
             # If the first restart would be refused, refuse before anything is written.
-            first_restart = next(step for step in restarts if step.is_a(Reconfigure))
+            first_restart = next(step for step in restarts if isinstance(step.args, Reconfigure))
             steps[0] = replace(steps[0], guards=first_restart.guards)
             steps += self._restart_clients(notes, "before round 2, or they lose access to etcd")
 

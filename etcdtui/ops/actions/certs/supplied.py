@@ -15,9 +15,9 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.waivers import Risk
 from etcdtui.ops.actions.certs.inventory import CLIENT_USAGE, File, InputRefused, Inventory, Leaf, read_public
 from etcdtui.ops.actions.certs.options import RenewOptions
+from etcdtui.ops.arguments.base import CheckArgs
 from etcdtui.ops.arguments.certs import CertificateDiffers, NewLeaf
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.plan import Check
 from etcdtui.providers.certs.parse import Chain, alternative_names, describe, is_named, load, public_pem
 from etcdtui.providers.certs.rules import usage_problems
 from etcdtui.suggestions import Option
@@ -35,7 +35,7 @@ _ROLE_WORDS = {
 
 def supplied_files(
     request: Request, inventory: Inventory, leaves: Sequence[Leaf]
-) -> tuple[dict[File, NewLeaf], tuple[Check, ...], list[Note]]:
+) -> tuple[dict[File, NewLeaf], tuple[CheckArgs, ...], list[Note]]:
     """Return the source of each certificate, checks against risky differences, and notes for the review.
 
     Raises InputRefused if a member's certificate has no replacement, or if a replacement would not work.
@@ -88,7 +88,7 @@ def supplied_files(
         if public != public_pem(chain[0]):
             raise InputRefused(f"{name} has a key of its own, but {leaf.key} also serves another certificate")
         reasons = list(_differences(leaf, chain[0])) or added
-        guards += [Check.of(CertificateDiffers(f"{name} {text}")) for text in reasons]
+        guards += [CertificateDiffers(f"{name} {text}") for text in reasons]
 
         source = (str(path), str(key))
         new = describe(chain[0]).fingerprint

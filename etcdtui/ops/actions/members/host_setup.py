@@ -2,8 +2,6 @@
 
 from dataclasses import replace
 
-from msgspec import structs
-
 from etcdtui.errors import NotOffered
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import StepResult
@@ -28,12 +26,12 @@ def with_host_setup(request: Request, plan: Plan) -> Plan:
     steps = []
     notes = list(plan.notes)
     for step in plan.steps:
-        if (args := step.args_of(PrepareNode)) is not None:
+        if isinstance(args := step.args, PrepareNode):
             setup = provider.host_access.plan_setup(_new_node(args), ca_key, names)
             names.add(setup.member)
             notes += setup.notes
             name = setup.member or args.member_name
-            step = step.with_args(structs.replace(args, member_name=name))
+            step = step.with_fields(member_name=name)
             if setup.operation is not None:
                 install = SetUpHost(args.node, args.peer_url, args.client_url, name, ca_key)
                 title = f"install etcd's files on {sanitize(args.node)}"
@@ -61,5 +59,5 @@ def learner_removal(undo: Plan, state: ClusterState) -> Plan | None:
     learners = {member.id for member in state.members if member.is_learner}
     steps = [step for step in undo.steps if step.member in learners]
     # The member goes first, because its host may be unreachable.
-    steps.sort(key=lambda step: not step.is_a(RemoveMember))
+    steps.sort(key=lambda step: not isinstance(step.args, RemoveMember))
     return replace(undo, steps=tuple(steps)) if steps else None

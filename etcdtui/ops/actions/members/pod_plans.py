@@ -23,9 +23,9 @@ from etcdtui.ops.actions.members.steps import (
     join_names,
     size_note,
 )
+from etcdtui.ops.arguments.base import CheckArgs
 from etcdtui.ops.arguments.bootstrap import ResizeSettings
 from etcdtui.ops.arguments.members import (
-    DecommissionNode,
     HaltNode,
     HoldsNoVote,
     JoinedByScript,
@@ -42,7 +42,7 @@ from etcdtui.ops.arguments.nodes import DataIsOlder, NodeRunState
 from etcdtui.ops.arguments.rolling import OthersHealthy
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, Done, executor
-from etcdtui.ops.engine.plan import AnyCheck, Check, Step, checks, wait_step
+from etcdtui.ops.engine.plan import Step, wait_step
 from etcdtui.ops.shared.maintenance.compare import compare_step
 from etcdtui.ops.shared.rolling import steps as rolling_steps
 from etcdtui.ops.shared.rolling.checks import is_healthy
@@ -268,15 +268,14 @@ def _may_linger(provider: Provider, row: EndpointRow | None) -> bool:
 def _split_decommission(provider: Provider, whole: Step) -> tuple[Step, Step]:
     """Return the steps that begin and finish a decommissioning. It has been checked as a whole."""
     replicas = orchestrated(provider).replicas
-    args = DecommissionNode.read(whole.args)
     begin = Step.of(
-        structs.replace(args, part="begin"),
-        f"let the pod {sanitize(args.node)} terminate",
-        replicas.plan_begin_decommission(args.node).unchecked(),
+        structs.replace(whole.args, part="begin"),
+        f"let the pod {sanitize(whole.node)} terminate",
+        replicas.plan_begin_decommission(whole.node).unchecked(),
         guards=whole.guards,
     )
-    finish = whole.with_args(structs.replace(args, part="finish"))
-    return begin, finish.with_call(replicas.plan_finish_decommission(args.node).unchecked())
+    finish = whole.with_fields(part="finish")
+    return begin, finish.with_call(replicas.plan_finish_decommission(whole.node).unchecked())
 
 
 def _resized_steps(provider: Provider, members: int) -> list[Step]:
@@ -373,7 +372,7 @@ def _wait_healthy_step(title: str, exclude: tuple[int, ...]) -> Step:
     return wait_step(title, StaysHealthy(MEMBER_STABLE_PERIOD, exclude), members_steps.WAIT_TIMEOUT * 2)
 
 
-def _shrink_step(provider: Provider, size: int, node: str, guards: tuple[AnyCheck, ...]) -> Step:
+def _shrink_step(provider: Provider, size: int, node: str, guards: tuple[CheckArgs, ...]) -> Step:
     return Step.of(
         SetSize(size, node),
         f"scale to {plural(size, 'node')}: remove {sanitize(node)}",
@@ -402,7 +401,7 @@ def _replacement(request: Request, row: EndpointRow, new_node: NewNode) -> list[
     provider = request.provider
     state = request.state
     node = new_node.name
-    guards = checks(NoMember(node, (new_node.peer_url,)), OthersHealthy())
+    guards: tuple[CheckArgs, ...] = (NoMember(node, (new_node.peer_url,)), OthersHealthy())
     if row.member is not None:
         # A pod in a crash loop could join as the new member just before its volume is deleted.
         is_looping = row.node is not None and row.node.run_state is RunState.FAILED
@@ -412,7 +411,7 @@ def _replacement(request: Request, row: EndpointRow, new_node: NewNode) -> list[
         guards = ()
     elif doubt := pods.halt_guard(provider, node):
         steps = []
-        guards = checks(*guards, doubt)
+        guards = (*guards, doubt)
     else:
         steps = [
             Step.of(HaltNode(node), f"halt {sanitize(node)}", orchestrated(provider).pods.plan_halt(node))
@@ -422,12 +421,12 @@ def _replacement(request: Request, row: EndpointRow, new_node: NewNode) -> list[
     return steps
 
 
-def _volume_guards(request: Request, row: EndpointRow, node: str) -> tuple[Check, ...]:
+def _volume_guards(request: Request, row: EndpointRow, node: str) -> tuple[CheckArgs, ...]:
     """Return the guards against deleting data that the other members do not have."""
     reason = orchestrated(request.provider).replicas.foreign_data_reason(node)
     if not reason and (status := row.reading.answer) is not None and not request.state.is_ours(status):
         reason = f"{node} runs another cluster ({status.cluster_id:x}), which may have accepted writes"
-    return checks(DataIsOlder(node, sanitize(reason), loses_data=True)) if reason else ()
+    return (DataIsOlder(node, sanitize(reason), loses_data=True),) if reason else ()
 
 
 def _rejoin_steps(request: Request, new_node: NewNode) -> list[Step]:

@@ -22,8 +22,6 @@ from etcdtui.ops.arguments.members import (
     HaltNode,
     JoinedByScript,
     NoMember,
-    OfMember,
-    RemoveMember,
     ReplaceVolume,
     SetMinAvailable,
     SetSize,
@@ -88,7 +86,7 @@ def with_halt(provider: Provider, steps: list[Step], *, is_preferred: bool = Fal
         return steps
     if doubt := halt_guard(provider, remove.node):
         return list(with_guard(steps, doubt)) if is_needed else steps
-    remove = remove.with_args(RemoveMember(**OfMember.read(remove.args).ref, halt=True))
+    remove = remove.with_fields(halt=True)
     return [
         *before,
         remove.with_call(joined((remove.call, orchestrated(provider).pods.plan_halt(remove.node)))),
@@ -146,7 +144,9 @@ def _empty(args: ReplaceVolume, context: Context) -> Done:
 def check_pods_join(facts: Facts) -> Answers:
     """Refuse if a pod that starts without data may bootstrap its own cluster."""
     for step in facts.steps:
-        starts_empty = step.is_a(ReplaceVolume) or (step.is_a(SetSize) and not retires_node(step))
+        starts_empty = isinstance(step.args, ReplaceVolume) or (
+            isinstance(step.args, SetSize) and not retires_node(step)
+        )
         if starts_empty and (doubt := orchestrated(facts.provider).replicas.join_doubt(step.node)):
             yield Refusal(doubt, Lift.WAIVER)
 

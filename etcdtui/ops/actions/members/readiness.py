@@ -22,7 +22,7 @@ def check_healthy_to_scale(facts: Facts) -> Answers:
     changes = [step for step in facts.steps if step.has(Trait.CHANGES_MEMBERS)]
     if not facts.plan.performs("scale") or not changes:
         return
-    if facts.plan.mode.continues and not changes[0].is_a(AddMember, RemoveMember, SetSize):
+    if facts.plan.mode.continues and not isinstance(changes[0].args, (AddMember, RemoveMember, SetSize)):
         return
 
     if unhealthy := unhealthy_members(facts.state, _members_in_hand(facts)):
@@ -41,10 +41,10 @@ def _members_in_hand(facts: Facts) -> set[int]:
         if _adds_node(step) or starts_again:
             row = state.row_of_node(step.node)
             member = row.member if row else None
-            if member is None and (addition := step.args_of(AddMember)):
-                member = find(addition, state.members)
-        elif (removal := step.args_of(RemoveMember)) and not has_added:
-            member = find(removal, state.members)
+            if member is None and isinstance(step.args, AddMember):
+                member = find(step.args, state.members)
+        elif isinstance(step.args, RemoveMember) and not has_added:
+            member = find(step.args, state.members)
         else:
             continue
 
@@ -85,8 +85,9 @@ def check_learner_stays_up(facts: Facts) -> Answers:
         if step.has(Trait.JOINS | Trait.STARTS):
             # The later promotions are asked about when their pods run.
             return
-        promotion = step.args_of(PromoteMember)
-        member = find(promotion, facts.state.members) if promotion else None
+        if not isinstance(step.args, PromoteMember):
+            continue
+        member = find(step.args, facts.state.members)
         row = facts.state.row_of_member(member.id) if member and member.is_learner else None
         if row and row.node and (why := parts.pods.leaving_reason(row.node.name)):
             yield Refusal(

@@ -19,7 +19,7 @@ from etcdtui.ops.arguments.members import (
     VotersAsPlanned,
 )
 from etcdtui.ops.engine.action import Action, Reach, Request, Scope, make_plan
-from etcdtui.ops.engine.plan import Plan, Step, checks
+from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.shared.maintenance.compare import compare_step
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.rolling.checks import is_healthy
@@ -34,14 +34,16 @@ def _with_voter_count_guards(state: ClusterState, steps: Iterable[Step]) -> tupl
     votes = {row.member_id for row in state.voters}
     out = []
     for step in steps:
-        if change := next(filter(None, (guard.args_of(QuorumAfterChange) for guard in step.guards)), None):
+        if change := next((guard for guard in step.guards if isinstance(guard, QuorumAfterChange)), None):
             counted = VotersAsPlanned(**change.ref, change=change.change, voters=voters)
-            step = replace(step, guards=checks(counted, *step.guards))
-        added = step.args_of(AddMember)
-        removed = step.args_of(RemoveMember)
-        voters += step.is_a(PromoteMember) or (added is not None and not added.learner)
-        leaves = find(removed, state.members) if removed else None
-        voters -= leaves is not None and leaves.id in votes
+            step = replace(step, guards=(counted, *step.guards))
+        match step.args:
+            case PromoteMember() | AddMember(learner=False):
+                voters += 1
+            case RemoveMember() as removal:
+                leaves = find(removal, state.members)
+                if leaves is not None and leaves.id in votes:
+                    voters -= 1
         out.append(step)
     return tuple(out)
 

@@ -17,6 +17,7 @@ from etcdtui.ops.actions.members import (
     executors,  # noqa: F401 - registers the executors of these steps
     pods,
 )
+from etcdtui.ops.arguments.base import CheckArgs
 from etcdtui.ops.arguments.members import (
     AddMember,
     Change,
@@ -35,10 +36,10 @@ from etcdtui.ops.arguments.members import (
     RemoveMember,
     RequireData,
 )
-from etcdtui.ops.arguments.nodes import NodeRunState, StartNode
+from etcdtui.ops.arguments.nodes import NodeRunState
 from etcdtui.ops.arguments.rolling import OthersHealthy
 from etcdtui.ops.engine.action import Kind, Options, Request, option, require_member_list
-from etcdtui.ops.engine.plan import Check, Step, checks, wait_step
+from etcdtui.ops.engine.plan import Step, wait_step
 from etcdtui.ops.shared.ca_key import ca_key_option
 from etcdtui.ops.shared.nodes import steps as nodes
 from etcdtui.ops.shared.planners.choice import planner_for
@@ -257,7 +258,7 @@ def add_steps(
         f"add {sanitize(name)} as a {'learner' if learner else 'voter'}",
         f"Cluster.MemberAdd(peerURLs=[{sanitize(', '.join(peer_urls))}], isLearner={str(learner).lower()})",
         guards=(allowed, quorum, OthersHealthy()),
-        verify=MemberListed(**who.ref, voter=False, learner=learner),
+        verify=MemberListed(**who.ref, voter=False),
         verify_timeout=CHANGE_TIMEOUT,
         undo=undo_add_step(peer_urls, name),
     )
@@ -284,12 +285,12 @@ def join_steps(
     urls = (new_node.peer_url,)
     who = OfMember(None, urls, node)
     out = undo_add_step(urls, node)
-    running = Check.of(NodeRunState(node, states=("running", "starting")))
+    running = NodeRunState(node, states=("running", "starting"))
     call = plan_or(
         lambda: lifecycle_of(provider).plan_start(node).unchecked(),
         f"start etcd on {node} with the prepared settings",
     )
-    start = nodes.bare_start(node, call, running, START_TIMEOUT).with_args(StartNode(node, None, urls))
+    start = nodes.bare_start(node, call, running, START_TIMEOUT).with_fields(member=None, peer_urls=urls)
     return [
         *pods.discard_old_steps(provider, new_node),
         *add_steps(node, urls, learner=learner, most=most),
@@ -381,7 +382,7 @@ def decommission_step(provider: Provider, node: str, who: OfMember, *, is_undo: 
         f"decommission {sanitize(node)}" + ("" if planner.has_volumes else " and archive its data"),
         plan_or(plan, f"decommission {node}"),
         guards=(HoldsNoVote(**who.ref),),
-        verify=NodeDecommissioned(node, who.member, who.peer_urls),
+        verify=NodeDecommissioned(node),
         verify_timeout=CHANGE_TIMEOUT,
     )
 
@@ -405,11 +406,11 @@ def remove_steps(
     who = member_ref(row, member)
     name = sanitize(row.name)
     allowed, quorum = change_guards(who, "remove")
-    guards = checks(allowed, quorum)
+    guards: tuple[CheckArgs, ...] = (allowed, quorum)
     votes = not member.is_learner and is_healthy(state, row)
     if votes:
         # Only needed for a healthy voter. Removing a learner or an unhealthy member cannot cost the quorum.
-        guards += checks(OthersHealthy(apart=tuple(sorted({*exclude, member.id}))))
+        guards += (OthersHealthy(apart=tuple(sorted({*exclude, member.id}))),)
     remove = Step.of(
         RemoveMember(**who.ref),
         f"remove {name}",

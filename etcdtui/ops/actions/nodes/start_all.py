@@ -16,7 +16,7 @@ from etcdtui.ops.arguments.nodes import DataIsOlder, StartAll
 from etcdtui.ops.engine.action import Action, Reach, Request, Scope, make_plan
 from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.node_data import stored_data, unread_warning
-from etcdtui.ops.engine.plan import Check, Plan, wait_step
+from etcdtui.ops.engine.plan import Plan, wait_step
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.checks.archived_data import require_finished, unfinished_rebuild
 from etcdtui.ops.shared.nodes.data_checks import (
@@ -104,7 +104,7 @@ def plan_start_all(request: Request) -> Plan:
     else:
         order = "all nodes are started without waiting in between: no member is healthy before a quorum runs"
     if (gap := find_gap(data, quorum)) is not None and not gap.can_lead:
-        steps[0] = replace(steps[0], guards=(*steps[0].guards, Check.of(_risk_of(gap))))
+        steps[0] = replace(steps[0], guards=(*steps[0].guards, _risk_of(gap)))
     started = tuple(node.name for node in down)
     timeout = request.provider.timeouts.start
     if running + len(down) < quorum:
@@ -181,7 +181,7 @@ def _start_together(request: Request, down: list[Node]) -> Plan:
     if why := orchestrated(provider).pods.start_blocked_reason():
         scale = "scale down to the running nodes, then scale up again"
         raise CannotPlan(why, scale if quorum_status(state).has_quorum else RECOVER_HINT)
-    step = replace(start_all_step(provider), verify=Check.of(ClusterHealthy(tuple(n.name for n in down))))
+    step = replace(start_all_step(provider), verify=ClusterHealthy(tuple(n.name for n in down)))
     notes = (start_sentence(state, down),)
     return make_plan(request, START_ALL.id, step.title, (step,), notes, (), closing="Started all nodes")
 
@@ -205,7 +205,7 @@ def check_start_all(facts: Facts) -> Answers:
         return
 
     state = facts.state
-    if any(step.is_a(StartAll) for step in facts.steps):
+    if any(isinstance(step.args, StartAll) for step in facts.steps):
         yield from _check_election(facts) if state.leader_id is None else _check_against_serving(facts)
     elif facts.plan.mode.continues and state.leader_id is None:
         # The planner of single starts needs the data for their order, and asks this itself.
@@ -222,7 +222,7 @@ def _check_election(facts: Facts) -> Iterator[Refusal]:
     empty = [name for name, data in held.items() if data.empty]
     if (gap := find_gap(held, quorum)) is not None:
         risk = _risk_of(gap)
-        yield Refusal(risk.reason, Lift.DATA_LOSS, check=Check.of(risk))
+        yield Refusal(risk.reason, Lift.DATA_LOSS, check=risk.name)
     elif state.data_loss is None and quorum <= len(empty) < len(held):
         text = f"{name_list(empty)} have no data, and could form an empty cluster"
         yield Refusal(text, hint=RECOVER_HINT, command=Command("recover-quorum"))

@@ -32,7 +32,7 @@ from etcdtui.ops.engine.action import Action, Reach, Request, Scope, make_plan, 
 from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.engine.cancelling import stopped_nodes
 from etcdtui.ops.engine.node_text import node_detail
-from etcdtui.ops.engine.plan import Plan, Step, checks
+from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.safety.transition import is_down
 from etcdtui.ops.shared.nodes import pods
@@ -63,16 +63,18 @@ def stopped_first(plan: Plan, state: ClusterState, provider: Provider) -> Plan:
     running: list[Pair] = []
     known: set[str] = set()
     for step in plan.steps:
-        if step.is_a(StopAll):
+        if isinstance(step.args, StopAll):
             break
-        moves_data = step.node not in known and step.is_a(ArchiveData, UnarchiveData, RestoreNode, CopyData)
+        moves_data = step.node not in known and isinstance(
+            step.args, (ArchiveData, UnarchiveData, RestoreNode, CopyData)
+        )
         node = state.node(step.node) if moves_data else None
         # After a reboot, the service manager keeps restarting a node whose data is archived.
         if node is not None and (
             node.run_state.has_process or node.may_restart or _keeps_failing(planner, node)
         ):
             running.append((state.row_of_node(step.node), node))
-        if not step.is_a(StageRestore):
+        if not isinstance(step.args, StageRestore):
             known.add(step.node)
     return replace(plan, steps=(*planner.bare_stops(running), *plan.steps)) if running else plan
 
@@ -161,7 +163,7 @@ def plan_start_node(request: Request) -> Plan:
     start = start_step(provider, row, node, guard=not is_half_started)
     if node.is_restarting and not is_half_started:
         # In a restart loop, processes come and go between the review and the step.
-        start = replace(start, guards=checks(NodeNotBack(node.name)))
+        start = replace(start, guards=(NodeNotBack(node.name),))
     steps = (with_data(start, check), *manual_start.saving_steps(request, node.name))
 
     consequences = [start_sentence(state, [node]), *check.notes()]
@@ -206,8 +208,7 @@ def plan_stop_node(request: Request) -> Plan:
         raise AlreadyDone(f"{sanitize(node.name)} is not running{node_detail(node)}")
 
     in_place = pods.stop_notes(request.provider, node.name)
-    guards = checks(
-        # In a restart loop, the state changes between the review and the step.
+    guards = (
         *([] if node.is_restarting or node.container else [NodeRunning(node.name)]),
         loss([(row, node)], "stopping"),
     )
@@ -291,7 +292,7 @@ def check_pod_has_its_turn(facts: Facts) -> Answers:
     if parts is None or not facts.plan.performs(RESTART_NODE.id, KILL_NODE.id):
         return
     for step in facts.steps:
-        if step.is_a(StopNode, RestartNode, KillNode) and (
+        if isinstance(step.args, (StopNode, RestartNode, KillNode)) and (
             why := parts.pods.return_blocked_reason(step.node)
         ):
             yield Refusal(why, hint="first fix the pods that are not ready")

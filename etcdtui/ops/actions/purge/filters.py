@@ -11,8 +11,8 @@ from etcdtui.model.kubernetes.objects import Metadata, encryption
 from etcdtui.model.notes import Note, harm, warning
 from etcdtui.model.text import sanitize
 from etcdtui.model.waivers import Risk
+from etcdtui.ops.arguments.base import Args
 from etcdtui.ops.engine.action import Kind, Options, option
-from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.shared.keys.names import OWN_PREFIX, matches, to_bytes, to_text
 from etcdtui.suggestions import Option
 

@@ -14,8 +14,8 @@ from etcdtui.model.kubernetes.keys import CLAIMS, DEFINITIONS, NAMESPACES, SERVI
 from etcdtui.model.kubernetes.objects import Metadata, encryption, is_binary_object, read_metadata
 from etcdtui.ops.actions.purge.filters import Filters
 from etcdtui.ops.actions.purge.layout import Layout
+from etcdtui.ops.arguments.base import Args
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Scan
-from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.shared.keys.key_map import temporary_file_errors
 from etcdtui.ops.shared.keys.names import to_text
 from etcdtui.ops.shared.keys.objects import describe, kind_of

@@ -48,10 +48,6 @@ from etcdtui.ops.shared.nodes.data_checks import quorum_to_elect, unmounted
 from etcdtui.ops.shared.nodes.read_ahead import reads_for_restore
 from etcdtui.ops.shared.nodes.steps import Pair
 from etcdtui.ops.shared.planners.choice import planner_for
-from etcdtui.ops.shared.recovery import (
-    checks,  # noqa: F401  # registers them
-    executors,  # noqa: F401  # registers them
-)
 from etcdtui.ops.shared.recovery import steps as recovery_steps
 from etcdtui.ops.shared.recovery.alarms import CLEAR_ALARMS, alarm_notes, survivor_notes
 from etcdtui.ops.shared.recovery.authentication import authentication_notes
@@ -594,9 +590,9 @@ def _copy_step(request: Request, node: Node, survivor: SoleMember, v2: V2Transfe
 
 def first_start(steps: tuple[Step, ...]) -> int:
     """Return the number of steps before the new cluster starts, or before the single survivor serves."""
-    alone = any(step.is_a(CopyData) for step in steps)
+    alone = any(isinstance(step.args, CopyData) for step in steps)
     started = (ClearAlarms,) if alone else (StartNode, StartAll)
-    return next(i for i, step in enumerate(steps) if step.is_a(*started))
+    return next(i for i, step in enumerate(steps) if isinstance(step.args, started))
 
 
 def _writes_lost_by_recovery(

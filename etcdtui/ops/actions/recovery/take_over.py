@@ -120,7 +120,7 @@ def plan_take_over(request: Request) -> Plan:
         text = "the StatefulSet was recreated, so only archives show this operation: check their dates"
         notes = (warning(text), *way.notes)
 
-    only_dismisses = all(step.is_a(EndOperation) for step in way.steps)
+    only_dismisses = all(isinstance(step.args, EndOperation) for step in way.steps)
     if only_dismisses and request.state.leader_id is None and not TakeOverOptions.of(request).dismiss:
         notes += (
             warning("the cluster has no leader, and this does not change that", topic=Topic.INCOMPLETE),

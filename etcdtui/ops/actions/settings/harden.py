@@ -25,7 +25,7 @@ from etcdtui.ops.engine.action import (
     require_member_list,
 )
 from etcdtui.ops.engine.node_data import stored_data
-from etcdtui.ops.engine.plan import Plan, Step, checks
+from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.shared.reconfigure import NodeChange, change_steps
 from etcdtui.providers.capabilities import has_hosts, settings_of
 from etcdtui.providers.settings.node_files import FileEdit
@@ -75,7 +75,7 @@ def _needs_stop(edits: tuple[FileEdit, ...]) -> bool:
 
 
 def _while_stopped(step: Step) -> Step:
-    guards = checks(NodeStopped(step.node))
+    guards = (NodeStopped(step.node),)
     return replace(step, guards=guards, undo=step.undo and replace(step.undo, guards=guards))
 
 

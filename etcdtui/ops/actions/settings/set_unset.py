@@ -21,6 +21,7 @@ from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION, is_same
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.actions.settings.new_settings import check_all_nodes, check_changes, read_settings
+from etcdtui.ops.arguments.base import Args
 from etcdtui.ops.arguments.settings import ExpectedSettings, Restart, UpdateProfile
 from etcdtui.ops.engine.action import (
     Action,
@@ -35,7 +36,7 @@ from etcdtui.ops.engine.action import (
 )
 from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.engine.executors import Context, executor
-from etcdtui.ops.engine.plan import Args, Plan, Step
+from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.verifications import CheckResult
 from etcdtui.ops.shared.containers import leave_settings
 from etcdtui.ops.shared.maintenance import steps as maintenance_steps

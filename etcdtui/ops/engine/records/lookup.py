@@ -40,7 +40,6 @@ def is_same_place(plan: Plan, name: str, location: Location) -> bool:
     """Return whether a profile leads to the hosts of a plan, or to a StatefulSet of the same name."""
     planned = plan.location
     if not planned or not location:
-        # Plans of earlier releases have no location.
         return name == plan.cluster_name
     if share_uid(planned, location):
         return True
@@ -69,4 +68,4 @@ def moved_to(plan: Plan, state: ClusterState) -> Plan:
     plan = replace(plan, is_ad_hoc=state.is_ad_hoc)
     if plan.cluster_name == state.name and not was_recreated(plan.location.uid, state.location):
         return plan
-    return replace(plan, cluster_name=state.name, location=state.location, place=state.location.uid)
+    return replace(plan, cluster_name=state.name, location=state.location)

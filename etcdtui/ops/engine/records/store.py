@@ -1,4 +1,4 @@
-"""Stores running and interrupted plans on disk, together with the process that owns them.
+"""Stores running and interrupted plans on disk with the process that owns them, and reads saved plans.
 
 If a console is killed, its plan file remains, and the next console reads from it which steps were done.
 """
@@ -18,14 +18,14 @@ import msgspec
 
 from etcdtui import __version__
 from etcdtui.debug_log import suppress
-from etcdtui.errors import PlanStale, StoreError
+from etcdtui.errors import PlanStale, StoreError, UsageError, os_errors
 from etcdtui.model.notes import Note
 from etcdtui.model.redaction import without_secrets
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.engine.data_seen import DataSeen
-from etcdtui.ops.engine.plan import Outcome, Plan, Step, damaged, read_steps
-from etcdtui.ops.engine.plan_migration import interrupted_plan
+from etcdtui.ops.engine.plan import Outcome, Plan, Step
+from etcdtui.ops.engine.plan_migration import interrupted_plan, saved_plan
 from etcdtui.ops.engine.records.audit import sync_directory, who
 from etcdtui.ops.engine.records.reserve import Reserve
 from etcdtui.paths import read_private, replace_file
@@ -33,8 +33,10 @@ from etcdtui.providers.process_identity import ProcessIdentity
 from etcdtui.providers.process_identity import current as current
 from etcdtui.suggestions import Command
 
-FORMAT = 5
-"""Plan file format. Increment it when fields change, so that older versions report "newer", not "damaged"."""
+FORMAT = 6
+"""Of saved and interrupted plans. Increment it when fields change, and convert in `plan_migration`."""
+MAX_BYTES = 4_000_000
+"""A size limit for saved plans, in case a device or log file is given by mistake."""
 MAX_FINISHED = 50
 """Maximum number of plans kept in the ``finished`` directory."""
 _NAME = re.compile(r"[A-Za-z0-9][\w-]{0,80}")
@@ -101,7 +103,7 @@ class StoredPlan:
             "owner": self.owner.to_json(),
             "who": dict(self.who),
             "saved": self.saved,
-            "before": [asdict(step) for step in self.before],
+            "before": [step.to_json() for step in self.before],
             "outcome": None if self.outcome is None else str(self.outcome),
             "message": self.message,
             "began_at": self.began_at,
@@ -112,7 +114,13 @@ class StoredPlan:
 
 def _stored_plan(data: Mapping[str, Any]) -> StoredPlan:
     """Build a stored plan from untrusted JSON. Raises KeyError, TypeError or ValueError."""
-    plan = replace(Plan.from_json(data["plan"]), steps=read_steps(data["plan"]["steps"]))
+    plan = Plan.from_json(data["plan"])
+    before = tuple(map(Step.from_json, msgspec.convert(data["before"], list[Any])))
+    if data.get("version") != __version__:
+        # Another version has other scripts. The review must not show them, nor the runner expect them.
+        plan = replace(plan, steps=tuple(map(_without_commands, plan.steps)))
+        before = tuple(map(_without_commands, before))
+
     states = msgspec.convert(data["states"], tuple[StepState, ...])
     if len(states) != len(plan.steps):
         raise ValueError(f"{len(states)} states for {len(plan.steps)} steps")
@@ -124,7 +132,7 @@ def _stored_plan(data: Mapping[str, Any]) -> StoredPlan:
         owner=ProcessIdentity.from_json(data["owner"]),
         who={str(k): None if v is None else str(v) for k, v in data["who"].items()},
         saved=str(data["saved"]),
-        before=read_steps(data["before"]),
+        before=before,
         outcome=None if data["outcome"] is None else Outcome(data["outcome"]),
         message=str(data["message"]),
         began_at=msgspec.convert(data.get("began_at"), tuple[int, int] | None),
@@ -133,12 +141,16 @@ def _stored_plan(data: Mapping[str, Any]) -> StoredPlan:
     )
 
 
+def _without_commands(step: Step) -> Step:
+    return replace(step, commands=(), undo=step.undo and _without_commands(step.undo))
+
+
 def _initial_state(step: Step, resumed: StoredPlan | None) -> StepState:
     """A step that may have moved data stays begun until it is repeated, so that an undo still reverts it."""
     if resumed is not None and step.has(Trait.NEEDS_STOPPED_NODE | Trait.REPLACES_DATA):
         for earlier, state in zip(resumed.plan.steps, resumed.states, strict=True):
             is_open = state.mark in (StepStatus.RUNNING, StepStatus.FAILED)
-            if is_open and (earlier.verb, earlier.args) == (step.verb, step.args):
+            if is_open and earlier.args == step.args:
                 return StepState(StepStatus.RUNNING, time=state.time)
     return StepState()
 
@@ -341,11 +353,48 @@ class PlanStore:
             data = json.loads(read_private(path))
             if isinstance(data, dict) and isinstance(data.get("format"), int) and data["format"] > FORMAT:
                 raise StoreError(f"{path}: written by a newer etcdtui (format {data['format']})")
-            return _stored_plan(interrupted_plan(data))
+            return _stored_plan(data if data.get("format") == FORMAT else interrupted_plan(data))
         except OSError as error:
             raise _error(path, "cannot be read", error) from error
         except (ValueError, KeyError, TypeError, AttributeError, RecursionError) as error:
-            raise StoreError(f"{path}: {damaged(error)}", "rename the file") from None
+            raise StoreError(f"{path}: {_damaged(error)}", "rename the file") from None
+
+
+def plan_object(plan: Plan, profile: str) -> dict[str, Any]:
+    """Return the contents of a plan file, in the format that `read_file` reads."""
+    created = datetime.fromtimestamp(time.time(), UTC).isoformat(timespec="seconds")
+    return {"format": FORMAT, "made": created, "profile": profile, "plan": plan.to_json()}
+
+
+def read_file(path: Path) -> Plan:
+    """Read a saved plan. Its steps are never run, only compared with the steps of a new plan.
+
+    Raises UsageError if the file is missing, damaged, not a plan, or in a newer format.
+    """
+    with os_errors(UsageError, f"{path}: cannot be read"):
+        raw = read_private(path, MAX_BYTES + 1)
+    try:
+        data = json.loads(raw) if len(raw) <= MAX_BYTES else None
+    except (ValueError, RecursionError) as error:
+        raise UsageError(f"{path}: {_damaged(error)}") from None
+    if not isinstance(data, dict) or "plan" not in data or not isinstance(data.get("format"), int):
+        raise UsageError(f"{path}: not an etcdtui plan", "`etcdtui stop NODE --save FILE` writes one")
+    if data["format"] > FORMAT:
+        text = f"written by a newer etcdtui (format {data['format']}, this one reads up to {FORMAT})"
+        raise UsageError(f"{path}: {text}", "create the plan again")
+
+    try:
+        return Plan.from_json(data["plan"] if data["format"] == FORMAT else saved_plan(data))
+    except (ValueError, KeyError, TypeError, AttributeError, RecursionError) as error:
+        raise UsageError(f"{path}: {_damaged(error)}", "create the plan again") from None
+
+
+def _damaged(error: Exception) -> str:
+    """Briefly describe why a plan file cannot be parsed."""
+    if isinstance(error, json.JSONDecodeError):
+        return f"damaged: not valid JSON: {sanitize(error.msg)} in line {error.lineno}"
+    detail = f"{error.args[0]!r} is missing" if isinstance(error, KeyError) else str(error)
+    return f"damaged: {sanitize(detail, 160) or 'nested too deeply'}"
 
 
 def _mtime(path: Path) -> float:

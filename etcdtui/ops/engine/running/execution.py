@@ -109,8 +109,7 @@ class Execution:
             ):
                 result = self._run_across_losses(step)
             if result.args:
-                step = run.step
-                run.update_step(replace(step, args={**step.args, **result.args}))
+                run.update_step(run.step.with_fields(**result.args))
         except EtcdtuiError as error:
             raise self._stopped_by(error, step) from error
         finally:

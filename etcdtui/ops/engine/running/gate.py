@@ -143,9 +143,7 @@ class Gate:
         """Return the refusals of the preconditions that read only the polled state."""
         evaluation = self._preconditions.ask_live(self._run.plan, index, self._run.state)
         for answer in evaluation.answers:
-            _LOG.debug(
-                "%s guard %s: %s", self._run.plan.id, answer.check.name, "ok" if answer.ok else "refused"
-            )
+            _LOG.debug("%s guard %s: %s", self._run.plan.id, answer.check, "ok" if answer.ok else "refused")
         return evaluation.refusals
 
     def _refuse_or_override(self, step: Step, refused: list[Refusal]) -> None:
@@ -181,7 +179,7 @@ class Gate:
     def waive(self, refused: Sequence[Refusal]) -> None:
         """Log refusals that the operator has consented to, and report each one once."""
         run = self._run
-        names = list(dict.fromkeys(verdict.check.name for verdict in refused))
+        names = list(dict.fromkeys(verdict.check for verdict in refused))
         is_confirmed = self.consent.confirms_outage and all(
             verdict.lift is Lift.CONFIRMATION for verdict in refused
         )
@@ -197,7 +195,7 @@ class Gate:
         run.log.write(Phase.OVERRIDE, run.index, result=text, before=run.state, waived=names)
 
         for verdict in refused:
-            waiver = Waiver(verdict.check.name, verdict.reason)
+            waiver = Waiver(verdict.check, verdict.reason)
             if waiver not in self.waived:
                 self.waived.append(waiver)
                 if not is_confirmed:

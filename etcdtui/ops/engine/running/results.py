@@ -38,7 +38,7 @@ def success(run: Run, done_steps: Sequence[DoneStep], closing: Closing) -> Resul
     is_incomplete = any(note.topic is Topic.INCOMPLETE for note in (*run.plan.notes, *run.notes))
 
     # The wait for dependents says nothing about etcd, so the result of the step before it is kept.
-    shown = done_steps[-2:] if steps and steps[-1].is_a(WaitForDependents) else done_steps[-1:]
+    shown = done_steps[-2:] if steps and isinstance(steps[-1].args, WaitForDependents) else done_steps[-1:]
     planned = [note for note in run.plan.notes if note.kind is NoteKind.TASK or note.topic is Topic.BUDGET]
     # An owner is resumed last, once its source has the change.
     notes = sorted((*planned, *run.notes), key=lambda note: note.topic is Topic.OWNER)
@@ -58,7 +58,7 @@ def success(run: Run, done_steps: Sequence[DoneStep], closing: Closing) -> Resul
 def failed_closing(run: Run, result: Result, check: ClosingCheck) -> Result:
     """Turn the result of a plan whose steps are all done into a failure of its closing check."""
     cause = "; ".join(condition.problem for condition in result.broken)
-    steps = tuple(step for step in run.plan.steps if not step.is_a(RepeatClosingCheck))
+    steps = tuple(step for step in run.plan.steps if not isinstance(step.args, RepeatClosingCheck))
     try:
         # With a failed step, the plan stays in the store, so that it can be undone or checked again.
         run.log.update(replace(run.plan, steps=(*steps, check_step(check.required))))

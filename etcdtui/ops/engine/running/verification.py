@@ -29,7 +29,7 @@ def verify(run: Run, did: str) -> str:
     idle = IdleBreaker(run.context)
 
     # A wait has changed nothing since the poll for its guards.
-    reuses_poll = step.is_a(Wait)
+    reuses_poll = isinstance(step.args, Wait)
     not_before: float | None = None
 
     def pause(seconds: float) -> None:

@@ -89,7 +89,9 @@ def gives_up_quorum(plan: Plan, state: ClusterState) -> bool:
 
 def _rebuilds(plan: Plan) -> bool:
     """Return whether the purpose of a plan is a working cluster, so that it must end with one."""
-    is_recovery = Purpose.FROM_SURVIVOR in plan.purpose or any(step.is_a(CopyData) for step in plan.steps)
+    is_recovery = Purpose.FROM_SURVIVOR in plan.purpose or any(
+        isinstance(step.args, CopyData) for step in plan.steps
+    )
     return not plan.undoes and (is_recovery or plan.new_cluster_id is not None)
 
 
@@ -122,7 +124,7 @@ class ClosingCheck:
 
     def expect(self, plan: Plan, state: ClusterState) -> None:
         """Determine the required conditions, given the state in which a plan's first checks have passed."""
-        if any(step.is_a(UnarchiveData) for step in plan.steps):
+        if any(isinstance(step.args, UnarchiveData) for step in plan.steps):
             # Archived data comes back with the problems that the cluster had. They are only reported.
             return
 
@@ -153,10 +155,10 @@ class ClosingCheck:
         if QUORUM in self._announced:
             return Closing()
 
-        has_waited = any(step.is_a(WaitForDependents) for step in plan.steps)
+        has_waited = any(isinstance(step.args, WaitForDependents) for step in plan.steps)
         with_dependents = has_waited or any(s.node for s in (*self._before, *self.required))
         began = time.monotonic()
-        is_stable = plan.steps[-1].is_a(WaitForDependents)
+        is_stable = isinstance(plan.steps[-1].args, WaitForDependents)
 
         if is_stable and state is None:
             # That wait has not changed etcd.

@@ -15,7 +15,7 @@ from etcdtui.model.settings.values import is_same
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.arguments.base import Trait
-from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
+from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion, VersionChange
 from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.plan import Expected, Plan, Step, all_args
@@ -71,7 +71,9 @@ def _expecting(step: Step, expected: Expected) -> Step:
 def _expected(
     plan: Plan, state: ClusterState, settings_of: Callable[[str], _Settings], step: Step
 ) -> Expected:
-    if step.is_a(SwitchVersion, RestartWithVersion) and (version := _running_version(step, state)):
+    if isinstance(step.args, (SwitchVersion, RestartWithVersion)) and (
+        version := _running_version(step, state)
+    ):
         targets = (*all_args(plan.steps, SwitchVersion), *all_args(plan.steps, RestartWithVersion))
         return Expected(versions=tuple(sorted({version, *(target.version for target in targets)})))
     if _edit(step) is None or isinstance(settings := settings_of(step.node), Unknown):
@@ -85,8 +87,7 @@ def _expected(
 
 def _edit(step: Step) -> Reconfigure | None:
     """Return the arguments of a step that edits or restores settings."""
-    args = step.args_of(Reconfigure)
-    return args if args is not None and args.settings_paths else None
+    return step.args if isinstance(step.args, Reconfigure) and step.args.settings_paths else None
 
 
 def _running_version(step: Step, state: ClusterState) -> str:
@@ -140,7 +141,7 @@ def differences(step: Step, state: ClusterState, provider: Provider) -> Iterator
 
 def reverted(step: Step, state: ClusterState, provider: Provider) -> Iterator[str]:
     """Describe the version and the settings of a completed step that its node no longer has."""
-    if change := step.args_of(SwitchVersion) or step.args_of(RestartWithVersion):
+    if isinstance(change := step.args, VersionChange):
         version = _running_version(step, state)
         if version and parse_version(version) != parse_version(change.version):
             yield f"{step.node} runs etcd {version} instead of {change.version}"
@@ -161,8 +162,7 @@ def _later_changes(
     # An undo restores whole files.
     for name in sorted({*allowed, *settings} if edit.undo else edit.settings):
         value = settings.get(name, "")
-        # Earlier releases have hidden fewer values.
-        expected = (_masked(name, other) for other in allowed.get(name, ("",)))
+        expected = allowed.get(name, ("",))
         is_expected = any(is_same(name, value or None, other or None) for other in expected)
         # A member with data ignores these settings, and other steps rewrite them.
         if not is_expected and not name.startswith("initial-cluster"):

@@ -13,7 +13,7 @@ from etcdtui.ops.arguments.cluster import (
 )
 from etcdtui.ops.arguments.members import RemoveMember
 from etcdtui.ops.engine.answers import Answer, Pass, Refusal
-from etcdtui.ops.engine.plan import Check, Plan, Step
+from etcdtui.ops.engine.plan import Plan, Step
 
 
 def identity_answers(plan: Plan, state: ClusterState, done: int = 0) -> list[Answer]:
@@ -26,13 +26,13 @@ def identity_answers(plan: Plan, state: ClusterState, done: int = 0) -> list[Ans
     cluster = SameCluster(plan.cluster_id, plan.new_cluster_id, plan.location.uid)
     present = MembersPresent(tuple(mid for mid in plan.member_ids if mid not in gone))
     answers = [
-        replace(_same_cluster(cluster, state), check=Check.of(cluster)),
-        replace(_member_present(present, state), check=Check.of(present)),
+        replace(_same_cluster(cluster, state), check=cluster.name),
+        replace(_member_present(present, state), check=present.name),
     ]
 
     if not done and plan.members is not None and plan.has(Trait.CHANGES_MEMBERS):
         members = SameMembers(plan.members)
-        answers.append(replace(_same_members(members, state), check=Check.of(members)))
+        answers.append(replace(_same_members(members, state), check=members.name))
     return answers
 
 
@@ -55,7 +55,9 @@ def changed_membership(plan: Plan, state: ClusterState, done: int) -> str:
 
 def removed_by(steps: tuple[Step, ...]) -> frozenset[int]:
     """Return the IDs of the members that these steps remove, as far as the steps know them."""
-    return frozenset(step.member for step in steps if step.is_a(RemoveMember) and step.member is not None)
+    return frozenset(
+        step.member for step in steps if isinstance(step.args, RemoveMember) and step.member is not None
+    )
 
 
 def _same_cluster(args: SameCluster, state: ClusterState) -> Answer:

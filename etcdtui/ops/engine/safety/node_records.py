@@ -61,7 +61,7 @@ def _first_change(plan: Plan) -> int:
 
 def _has_moved_all_back(plan: Plan, index: int) -> bool:
     return index == max(
-        (at + 1 for at, step in enumerate(plan.steps) if step.is_a(UnarchiveData)), default=-1
+        (at + 1 for at, step in enumerate(plan.steps) if isinstance(step.args, UnarchiveData)), default=-1
     )
 
 
@@ -147,7 +147,7 @@ def describe(plan: Plan, operator: Mapping[str, str | None], started: str) -> Op
         ),
         voters=restored or int(plan.has(Trait.FOUNDS)),
         founds=(plan.new_cluster_id or 0) if restored else 0,
-        joining=tuple(dict.fromkeys(url for step in joins for url in step.args.get("peer_urls") or ())),
+        joining=tuple(dict.fromkeys(url for step in joins for url in step.peer_urls)),
         leaving=tuple(url for removal in all_args(plan.steps, RemoveMember) for url in removal.peer_urls),
         revision=seen.revision,
         raft_term=seen.raft_term,

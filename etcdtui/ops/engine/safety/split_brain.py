@@ -38,12 +38,12 @@ def stop_foreign_nodes(provider: Provider, plan: Plan, executed: int, state: Clu
 
 def _started_nodes(steps: Sequence[Step], state: ClusterState) -> Iterator[str | None]:
     for step in steps:
-        if step.is_a(StartAll):
+        if isinstance(step.args, StartAll):
             yield from (node.name for node in state.nodes)
         elif step.has(Trait.STARTS | Trait.RESTARTS | Trait.MAY_RESTART):
             yield step.node
         elif step.verify is not None and step.verify.has(Trait.AWAITS_JOIN):
-            yield step.verify.args.get("node")
+            yield getattr(step.verify, "node", None)
 
 
 def _stop(provider: Provider, node: str) -> str:

@@ -36,7 +36,7 @@ def difference(node: str, reviewed: StartMethod | None, now: StartMethod, steps:
     """Describe how a node's start differs from the reviewed one. Empty if these steps explain it all."""
     if now.is_proposal and not (reviewed and reviewed.is_proposal):
         return f"with {_label(now)}" + (f" instead of {_label(reviewed)}" if reviewed else "")
-    if any(step.is_a(PrepareNode) and step.node == node for step in steps):
+    if any(isinstance(step.args, PrepareNode) and step.node == node for step in steps):
         # That step writes the service, so it is not known at the review.
         return ""
     if reviewed is None:
@@ -66,7 +66,7 @@ def _other_places(reviewed: StartMethod, now: StartMethod) -> Iterator[str]:
 
 
 def _other_binary(reviewed: StartMethod, now: StartMethod, steps: Sequence[Step]) -> Iterator[str]:
-    changes_version = any(step.is_a(SwitchVersion, RestartWithVersion) for step in steps)
+    changes_version = any(isinstance(step.args, (SwitchVersion, RestartWithVersion)) for step in steps)
     # A binary that was found in the PATH is started again with its full path.
     is_same = reviewed.binary in (now.binary, posixpath.basename(now.binary))
     if not (is_same or changes_version):
@@ -128,10 +128,10 @@ def with_current_starts(plan: Plan, provider: Provider, earlier: Sequence[Step] 
         if not plan.mode.continues:
             # A node that has changed during the planning is refused when the plan starts.
             return step.with_start(now) if shown is None or shown.line == now.line else step
-        if any(other.is_a(PrepareNode) and other.node == step.node for other in plan.steps):
+        if any(isinstance(other.args, PrepareNode) and other.node == step.node for other in plan.steps):
             return step
         notes.extend(_notes_on_stored(step, now, (*earlier, *plan.steps)))
-        return step.with_call(operation) if step.is_a(StartNode) else step.with_start(now)
+        return step.with_call(operation) if isinstance(step.args, StartNode) else step.with_start(now)
 
     def with_undo(step: Step) -> Step:
         """The undo of a stored step is updated when it gets its own review."""
@@ -146,7 +146,7 @@ def _notes_on_stored(step: Step, now: StartMethod, steps: Sequence[Step]) -> Ite
     stored = step.expects.start
     if stored is not None and (change := difference(step.node, stored, now, steps)):
         yield warning(sanitize(f"unlike in the interrupted plan, {step.node} starts {change}", 600))
-    if not step.is_a(StartNode) and now.binary and (stored is None or stored.line != now.line):
+    if not isinstance(step.args, StartNode) and now.binary and (stored is None or stored.line != now.line):
         # The stored call of such a step has several operations, and cannot be made again.
         yield effect(sanitize(f"current command of {step.node}: {now.line}", _MAX_LINE))
 
@@ -184,7 +184,7 @@ def changed_starts(plan: Plan, steps: Iterable[Step], provider: Provider) -> Ite
 def require_reviewed_start(plan: Plan, index: int, now: StartMethod, provider: Provider) -> None:
     """Raise PlanStale or NodeError if a step is about to start its node in another way than reviewed."""
     step = plan.steps[index]
-    if step.is_a(RunBootstrapStep, RestartNeighbor):
+    if isinstance(step.args, (RunBootstrapStep, RestartNeighbor)):
         # The first has just written the service from the profile, and the second names its unit.
         return
 
@@ -197,7 +197,7 @@ def require_reviewed_start(plan: Plan, index: int, now: StartMethod, provider: P
         return
 
     problem = _problem(step.node, change)
-    if index == 0 and step.is_a(StartNode):
+    if index == 0 and isinstance(step.args, StartNode):
         raise PlanStale(problem, start_advice(has_begun=False))
     raise NodeError(problem, start_advice(has_begun=True))
 

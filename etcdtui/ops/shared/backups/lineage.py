@@ -10,7 +10,7 @@ from etcdtui.model.identity import Identity, Relation, sites_differ
 from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.arguments.backups import SnapshotOfCluster
-from etcdtui.ops.engine.plan import Check
+from etcdtui.ops.arguments.base import CheckArgs
 from etcdtui.ops.shared.backups.snapshots import Origin, SnapshotStatus
 from etcdtui.ops.shared.backups.store import SnapshotStore
 from etcdtui.providers.offline.data_dir import StoredData
@@ -103,7 +103,7 @@ def _urls(*groups: tuple[str, ...]) -> frozenset[str]:
 
 def foreign_checks(
     status: SnapshotStatus, origin: Origin | None, state: ClusterState, held: Mapping[str, StoredData]
-) -> tuple[Check, ...]:
+) -> tuple[CheckArgs, ...]:
     """Return a check that needs a waiver if the snapshot may be of another cluster; otherwise no check."""
     related = lineage(status, origin, state, held)
     revisions = [answer.revision for answer in state.answers]
@@ -119,7 +119,7 @@ def foreign_checks(
             reason = f"{_doubt(origin, state)}; {_USE_OWN}"
     elif origin is None and related is Lineage.UNKNOWN and has_writes:
         reason = f"it cannot be determined whose snapshot this is; {_USE_OWN}"
-    return (Check.of(SnapshotOfCluster(reason)),) if reason else ()
+    return (SnapshotOfCluster(reason),) if reason else ()
 
 
 def _foreign(status: SnapshotStatus, origin: Origin | None) -> str:

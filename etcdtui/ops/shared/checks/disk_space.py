@@ -22,7 +22,7 @@ def check_database_space(facts: Facts) -> Answers:
     sizes = [(state.node(join.node), largest_database(state)) for join in all_args(facts.steps, PrepareNode)]
 
     # After a compaction in the same plan, less is in use than now.
-    if not any(step.is_a(Compact) for step in facts.plan.steps):
+    if not any(isinstance(step.args, Compact) for step in facts.plan.steps):
         members = {defrag.member for defrag in all_args(facts.steps, Defragment)}
         sizes += [(row.node, space.max_in_use) for row, space in spaces(state) if row.member_id in members]
 

@@ -23,7 +23,7 @@ def check_wal_of_member(facts: Facts) -> Answers:
     if (hosts := facts.provider.host_access) is None:
         return
 
-    nodes = {step.node for step in facts.steps if step.is_a(*ARCHIVE_WAL)}
+    nodes = {step.node for step in facts.steps if isinstance(step.args, ARCHIVE_WAL)}
     answering = {row.node.name for row, _ in facts.state.answering if row.node is not None}
     for node in sorted(nodes - answering):
         if wal_dir := attempt(partial(hosts.separate_wal_dir, node)):

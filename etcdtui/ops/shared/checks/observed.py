@@ -9,7 +9,7 @@ from etcdtui.ops.arguments.cluster import (
     Settled,
 )
 from etcdtui.ops.engine.answers import Lift, Refusal
-from etcdtui.ops.engine.plan import Check, Plan, with_guard
+from etcdtui.ops.engine.plan import Plan, with_guard
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.safety.identity import identity_answers
 
@@ -22,11 +22,9 @@ def check_identity(facts: Facts) -> Answers:
 def check_settled(facts: Facts) -> Answers:
     """Refuse a plan that may be based on a part of the cluster."""
     if recorded := _recorded_timeout(facts.plan):
-        answer = Refusal(f"the plan may be incomplete: {sanitize(recorded.timeout)}", Lift.WAIVER)
-        yield replace(answer, check=Check.of(recorded))
+        yield Refusal(f"the plan may be incomplete: {sanitize(recorded.timeout)}", Lift.WAIVER)
     elif _lacks_results(facts.plan, facts.state):
-        answer = Refusal(facts.state.timeout_sentence(), Lift.WAIVER)
-        yield replace(answer, check=Check.of(Settled()))
+        yield Refusal(facts.state.timeout_sentence(), Lift.WAIVER)
 
 
 def record_timeout(plan: Plan, state: ClusterState) -> Plan:
@@ -43,6 +41,6 @@ def _lacks_results(plan: Plan, state: ClusterState) -> bool:
 def _recorded_timeout(plan: Plan) -> Settled | None:
     for step in plan.steps:
         for check in step.guards:
-            if (recorded := check.args_of(Settled)) and recorded.timeout:
-                return recorded
+            if isinstance(check, Settled) and check.timeout:
+                return check
     return None

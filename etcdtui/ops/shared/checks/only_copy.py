@@ -22,7 +22,7 @@ def depends_on_data(plan: Plan) -> bool:
     # In the middle of a rebuild, `check_writes_kept` protects the data instead.
     is_own = Purpose.CREATES_CLUSTER in plan.purpose or plan.is_mid_rebuild
     return not is_own and any(
-        s.has(_ENDANGERS_DATA) or s.is_a(UpdatePeerUrls, ArchiveData) for s in plan.steps
+        s.has(_ENDANGERS_DATA) or isinstance(s.args, (UpdatePeerUrls, ArchiveData)) for s in plan.steps
     )
 
 
@@ -36,7 +36,7 @@ def check_only_copy(facts: Facts) -> Answers:
         return
 
     if loss.keeper:
-        sources = {step.node for step in plan.steps if step.is_a(CopyData, SaveStoppedNode)}
+        sources = {step.node for step in plan.steps if isinstance(step.args, (CopyData, SaveStoppedNode))}
         is_harmful = sources != {loss.keeper}
     else:
         founds_empty = loss.current is None and plan.has(Trait.STARTS)

@@ -23,7 +23,7 @@ def check_root_role(facts: Facts) -> Answers:
     leader = facts.state.leader_row
     reader = facts.request.reader
     # A rebuilt cluster has the users of the data that it is built from.
-    rebuilds = any(step.is_a(ForceNewCluster, RestoreNode) for step in facts.steps)
+    rebuilds = any(isinstance(step.args, (ForceNewCluster, RestoreNode)) for step in facts.steps)
     if leader is None or reader is None or rebuilds:
         return
 
@@ -31,5 +31,5 @@ def check_root_role(facts: Facts) -> Answers:
         try:
             reader(leader.endpoint).hash_kv(CALL_TIMEOUT, revision=_FUTURE_REVISION)
         except NotPermitted as error:
-            step = next(step for step in facts.steps if step.is_a(*NEED_ROOT_ROLE))
+            step = next(step for step in facts.steps if isinstance(step.args, NEED_ROOT_ROLE))
             yield Refusal(f"only a user with etcd's root role may {step.title}: {error}")

@@ -3,7 +3,7 @@
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.state.quorum import QuorumStatus, after_losing, describe_stopping, quorum_status
 from etcdtui.model.text import sanitize
-from etcdtui.ops.arguments.nodes import Loss, QuorumAfterLoss
+from etcdtui.ops.arguments.nodes import QuorumAfterLoss
 from etcdtui.ops.engine.answers import Answer, Lift, Pass, Refusal
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.safety.transition import is_down
@@ -39,7 +39,7 @@ def quorum_after_loss(args: QuorumAfterLoss, state: ClusterState) -> Answer:
     return Refusal(reason, Lift.CONFIRMATION, subjects=voters)
 
 
-def lost_rows(args: Loss, state: ClusterState) -> tuple[EndpointRow, ...]:
+def lost_rows(args: QuorumAfterLoss, state: ClusterState) -> tuple[EndpointRow, ...]:
     """Return the rows that go down with a check's ``members`` (IDs) and ``nodes`` (names).
 
     Both are matched, because a different member may have started on the node since planning.

@@ -7,7 +7,7 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown, attempt, split
 from etcdtui.ops.arguments.backups import SaveStoppedNode
-from etcdtui.ops.arguments.base import VERBS, Lock, StepArgs, Trait
+from etcdtui.ops.arguments.base import Lock, StepArgs, Trait
 from etcdtui.ops.arguments.bootstrap import CheckForBootstrap, RunBootstrapStep, SetUpHost
 from etcdtui.ops.arguments.members import ArchiveOldData, DecommissionNode, PrepareNode, RequireData
 from etcdtui.ops.arguments.recovery import (
@@ -73,7 +73,7 @@ def check_plan_tools(plan: Plan, provider: Provider, state: ClusterState) -> Ans
 
 def _nodes(step: Step, provider: Provider, state: ClusterState) -> list[str]:
     """Return the nodes on which a step runs scripts."""
-    verb = VERBS.get(step.verb, StepArgs)
+    verb = type(step.args)
     if verb is CheckForBootstrap and provider.bootstrap is not None:
         return list(provider.bootstrap.planned_nodes())
     if step.node:
@@ -82,8 +82,7 @@ def _nodes(step: Step, provider: Provider, state: ClusterState) -> list[str]:
 
 
 def _work(step: Step) -> tuple[Work, ...]:
-    work = (Work.CONTROL, *_WORK.get(VERBS.get(step.verb, StepArgs), ()))
-    install = step.args_of(InstallVersion)
-    if install is not None and install.source:
+    work = (Work.CONTROL, *_WORK.get(type(step.args), ()))
+    if isinstance(step.args, InstallVersion) and step.args.source:
         return (*work, Work.UNPACK)
     return work

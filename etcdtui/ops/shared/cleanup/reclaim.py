@@ -14,6 +14,6 @@ def show_reclaim_policies(facts: Facts) -> Answers:
         return
 
     pods = [leftover.node for leftover in selected_leftovers(facts) if leftover.kind is VOLUME]
-    pods += [step.node for step in facts.steps if step.is_a(AbandonVolume)]
+    pods += [step.node for step in facts.steps if isinstance(step.args, AbandonVolume)]
     for pod in dict.fromkeys((*pods, *pods_losing_volumes(facts))):
         yield from parts.replicas.reclaim_notes(pod)

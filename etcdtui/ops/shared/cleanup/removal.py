@@ -91,7 +91,7 @@ def sweep_after(plan: Plan, context: Context) -> list[Note]:
 
     An uninterrupted plan removes them with its own steps.
     """
-    ends_operation = bool(plan.origin) or any(step.is_a(EndOperation) for step in plan.steps)
+    ends_operation = bool(plan.origin) or any(isinstance(step.args, EndOperation) for step in plan.steps)
     if not ends_operation or plan.may_lack_nodes or context.provider.leftovers is None:
         return []
     if required_lock(plan.steps) is not Lock.NODES:

@@ -31,7 +31,9 @@ def with_dependents(plan: Plan, provider: Provider, state: ClusterState, done: S
     """
     steps = (*done, *plan.steps)
     replaces_data = any(step.has(Trait.REPLACES_DATA) for step in steps)
-    disarms = planner_for(provider).is_unready_in_alarm and any(step.is_a(DisarmAlarm) for step in steps)
+    disarms = planner_for(provider).is_unready_in_alarm and any(
+        isinstance(step.args, DisarmAlarm) for step in steps
+    )
     if not plan.steps or not (replaces_data or disarms or any(_starts(s) or _stops(s) for s in steps)):
         return plan
     if provider.control_planes is not None:
@@ -82,23 +84,26 @@ def retires_node(step: Step) -> bool:
 
 
 def _starts(step: Step) -> bool:
-    return not retires_node(step) if step.is_a(SetSize) else step.has(Trait.STARTS | Trait.RESTARTS)
+    return (
+        not retires_node(step) if isinstance(step.args, SetSize) else step.has(Trait.STARTS | Trait.RESTARTS)
+    )
 
 
 def _stops(step: Step) -> bool:
     """Offline restarts do not count: the cluster may work only after the last of them."""
-    if (change := step.args_of(Reconfigure)) is not None:
-        return change.restart is Restart.ROLLING
+    if isinstance(step.args, Reconfigure):
+        return step.args.restart is Restart.ROLLING
     return (
         step.has(Trait.STOPS | Trait.RESTARTS)
-        or step.is_a(RestartDependents, DecommissionNode)
+        or isinstance(step.args, (RestartDependents, DecommissionNode))
         or retires_node(step)
     )
 
 
 def _affected(step: Step, dependents: Collection[Dependent]) -> set[Dependent]:
-    wait = step.args_of(WaitForDependents)
-    nodes = [step.node] if wait is None else [awaited.node for awaited in wait.dependents]
+    nodes = [step.node]
+    if isinstance(step.args, WaitForDependents):
+        nodes = [awaited.node for awaited in step.args.dependents]
     return {d for d in dependents if d.node in nodes or step.has(Trait.ALL_NODES)}
 
 
@@ -120,7 +125,7 @@ def _with_waits(
     waits: dict[int, set[Dependent]] = {}
     for index, step in enumerate((*done, *plan.steps), -len(done)):
         affected = _affected(step, dependents)
-        if step.is_a(WaitForDependents):
+        if isinstance(step.args, WaitForDependents):
             pending -= affected
         if _stops(step):
             if ready and ready <= affected and not waits:
@@ -128,12 +133,12 @@ def _with_waits(
                 pending |= {d for d in dependents if d.is_new} - down
             pending -= affected
             # A broken dependent may need its own restart, which comes later.
-            due = pending & ready if step.is_a(RestartDependents) else set(pending)
+            due = pending & ready if isinstance(step.args, RestartDependents) else set(pending)
             if due and index >= 0:
                 # Another dependent may have failed since the review, and the next one may be the last.
                 waits[index] = due | (ready - down - affected)
                 pending -= due
-            if not step.is_a(RestartDependents):
+            if not isinstance(step.args, RestartDependents):
                 down |= affected
         if _starts(step):
             down -= affected
@@ -142,7 +147,7 @@ def _with_waits(
         if step.awaits(NewClusterHealthy) and not done and any(d.is_pod for d in pending):
             # A start script can run etcd briefly before the real start, which would fail the next checks.
             waits[index + 1], pending = pending, set()
-        if step.is_a(DisarmAlarm, ClearAlarms):
+        if isinstance(step.args, (DisarmAlarm, ClearAlarms)):
             pending |= {d for d in dependents if d.is_pod} - down
     if pending:
         waits[len(plan.steps)] = pending
@@ -161,12 +166,12 @@ def _with_reset(
     start = next((at for at in range(replaced, len(steps)) if _starts(steps[at])), len(steps))
     # If a plan was interrupted before the start, the old data may have been served again since its reset.
     if not restartable or any(
-        step.is_a(ResetDependents) for step in (steps if start < len(done) else plan.steps)
+        isinstance(step.args, ResetDependents) for step in (steps if start < len(done) else plan.steps)
     ):
         return plan
-    if start == replaced + 1 and (restore := steps[replaced].args_of(RestoreNode)) and restore.staged:
+    if start == replaced + 1 and isinstance(restore := steps[replaced].args, RestoreNode) and restore.staged:
         # On a single node, swapping the data takes about as long as the restart, so let them overlap.
-        start = next((at for at in range(replaced) if steps[at].is_a(ArchiveData)), replaced)
+        start = next((at for at in range(replaced) if isinstance(steps[at].args, ArchiveData)), replaced)
     return _insert(plan, max(0, start - len(done)), reset_step(provider, restartable))
 
 

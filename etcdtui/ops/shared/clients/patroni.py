@@ -116,19 +116,20 @@ def interrupts_quorum(steps: Sequence[Step], state: ClusterState) -> bool:
     members = {row.node.name: row.member_id for row in state.voters if row.node}
     for index, step in enumerate(steps):
         member = members.get(step.node, step.member)
-        add = step.args_of(AddMember)
-        if step.is_a(StopAll) or step.has(Trait.REPLACES_DATA):
+        if isinstance(step.args, StopAll) or step.has(Trait.REPLACES_DATA):
             return True
-        if step.is_a(RemoveMember):
+        if isinstance(step.args, RemoveMember):
             was_healthy = voters.pop(member, False)
-        elif step.is_a(PromoteMember) or (add is not None and not add.learner):
+        elif isinstance(step.args, PromoteMember) or (
+            isinstance(step.args, AddMember) and not step.args.learner
+        ):
             # A new voter counts for the quorum before it has started. Its ID is not known yet.
             member = -1 - index
-            was_healthy, voters[member] = True, add is None
+            was_healthy, voters[member] = True, isinstance(step.args, PromoteMember)
         elif member in voters and (
-            step.has(Trait.STOPS | Trait.RESTARTS) or step.is_a(Defragment, StartNode)
+            step.has(Trait.STOPS | Trait.RESTARTS) or isinstance(step.args, (Defragment, StartNode))
         ):
-            was_healthy, voters[member] = voters[member], step.is_a(StartNode)
+            was_healthy, voters[member] = voters[member], isinstance(step.args, StartNode)
         else:
             continue
         if was_healthy and sum(voters.values()) < quorum_of(len(voters)):

@@ -17,7 +17,6 @@ from etcdtui.model.leftovers import Leftover, by_node, everything, merge_surveys
 from etcdtui.model.notes import Note, NoteKind, StepResult, Topic
 from etcdtui.model.unknown import Unknown, attempt, split
 from etcdtui.ops.arguments.base import Trait
-from etcdtui.ops.arguments.expectations import WritesKept
 from etcdtui.ops.arguments.members import ArchiveOldData, DecommissionNode, RemoveMember
 from etcdtui.ops.arguments.recovery import (
     ArchiveData,
@@ -25,7 +24,9 @@ from etcdtui.ops.arguments.recovery import (
     CheckSnapshot,
     ConfirmSalvage,
     CopyData,
+    RestoreNode,
 )
+from etcdtui.ops.engine.answers import WRITES_KEPT
 from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.ops.shared.copies.comparison import Effort, writes_since_restore
 from etcdtui.ops.shared.copies.given_up import (
@@ -57,7 +58,7 @@ _ARCHIVING = (ArchiveData, ArchiveFormerNode, ArchiveOldData, DecommissionNode)
 
 def record_consent(plan: Plan, reader: CopyReader) -> None:
     """Record the loss that the operator has accepted for the former members that a plan archives."""
-    nodes = [step.node for step in plan.steps if step.is_a(ArchiveOldData, DecommissionNode)]
+    nodes = [step.node for step in plan.steps if isinstance(step.args, (ArchiveOldData, DecommissionNode))]
     if nodes and _was_refused(plan) and reader.state.cluster_id is not None:
         copies, _ = split(reader.read(nodes))
         record_accepted(copies.values(), reader.state.cluster_id)
@@ -68,7 +69,7 @@ def _warns_of_loss(note: Note) -> bool:
 
 
 def _was_refused(plan: Plan) -> bool:
-    return any(refusal.check.is_a(WritesKept) for refusal in plan.refusals)
+    return any(refusal.check == WRITES_KEPT for refusal in plan.refusals)
 
 
 @contextlib.contextmanager
@@ -157,9 +158,9 @@ class ArchiveJudge(contextlib.AbstractContextManager["ArchiveJudge"]):
 
     def _archives(self, step: Step) -> bool:
         """A decommissioned pod leaves its data where it is."""
-        if step.is_a(DecommissionNode):
+        if isinstance(step.args, DecommissionNode):
             return not has_pods(self._provider)
-        return step.is_a(*_ARCHIVING)
+        return isinstance(step.args, _ARCHIVING)
 
     def _record_recovery(self, cluster: Serving, mark: ClusterMark) -> None:
         copies = all_args(self._steps, CopyData)
@@ -216,7 +217,7 @@ class _Case:
 
     def select(self, part: Leftovers, *, is_continued: bool) -> list[Leftover]:
         """Return the archives that need an answer. The source of a recovery is first, as the reference."""
-        nodes: list[str | None] = [step.node for step in self.steps if step.is_a(*_ARCHIVING)]
+        nodes: list[str | None] = [step.node for step in self.steps if isinstance(step.args, _ARCHIVING)]
         if self._keeps_id:
             # Older archives can be on any node, also on a removed one.
             nodes = [None]
@@ -247,7 +248,7 @@ class _Case:
         """Raises EtcdtuiError."""
         operation: Operation = ""
         is_old_data = self._is_old_data(archive) and not self.is_outdated(archive)
-        keeps_v2 = any(step.has(Trait.FOUNDS) and step.args.get("v2") for step in self.steps)
+        keeps_v2 = any(isinstance(step.args, (CopyData, RestoreNode)) and step.args.v2 for step in self.steps)
         copy = self.reader.archive(archive, is_v2_kept=is_old_data and keeps_v2)
 
         if self.is_outdated(archive):

@@ -51,7 +51,7 @@ def final_loss(result: Result, earlier: Sequence[Step], given_up: Mapping[str, G
     # A node without data has no archive.
     ran = zip(result.plan.steps, result.step_results, strict=True)
     archiving = (*earlier, *(step for step, step_result in ran if step_result.archive))
-    expected = {step.node: _NOT_COMPARED for step in archiving if step.is_a(ArchiveData)}
+    expected = {step.node: _NOT_COMPARED for step in archiving if isinstance(step.args, ArchiveData)}
     saved = _saved_revision((*earlier, *result.plan.steps))
     return (f"lost writes: {describe_loss({**expected, **given_up}, saved)}",)
 
@@ -59,7 +59,7 @@ def final_loss(result: Result, earlier: Sequence[Step], given_up: Mapping[str, G
 def _saved_revision(steps: Sequence[Step]) -> int | None:
     """Return the snapshot's revision, unless it may count the writes of another cluster."""
     counts = all_args(steps, CountKeys)
-    is_foreign = any(check.is_a(SnapshotOfCluster) for step in steps for check in step.guards)
+    is_foreign = any(isinstance(check, SnapshotOfCluster) for step in steps for check in step.guards)
     return counts[0].revisions[-1] if counts and not is_foreign else None
 
 

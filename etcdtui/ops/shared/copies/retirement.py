@@ -257,11 +257,11 @@ def _of_members(facts: Facts) -> Iterator[Discarded]:
 def _of_unused_copies(facts: Facts) -> Iterator[Discarded]:
     """A replaced member's other directories stay as they are, but one may have served as its own cluster."""
     hosts = facts.provider.host_access
-    if hosts is None or not any(step.is_a(RemoveMember) for step in facts.steps):
+    if hosts is None or not any(isinstance(step.args, RemoveMember) for step in facts.steps):
         return
 
     reader = facts.reader(CopyReader)
-    for node in (step.node for step in facts.steps if step.is_a(PrepareNode)):
+    for node in (step.node for step in facts.steps if isinstance(step.args, PrepareNode)):
         for path in hosts.unused_copies(node):
             copy = reader.archive(Leftover(ARCHIVE, node, path, data_dir=path))
             if isinstance(copy.copy, Damaged):
@@ -322,9 +322,11 @@ def pods_losing_volumes(facts: Facts) -> list[str]:
         return []
 
     def deletes(step: Step) -> bool:
-        if step.is_a(DecommissionNode) or (step.is_a(SetSize) and step.awaits(NodeDecommissioned)):
+        if isinstance(step.args, DecommissionNode) or (
+            isinstance(step.args, SetSize) and step.awaits(NodeDecommissioned)
+        ):
             return parts.replicas.deletes_volumes(step.node)
-        return step.is_a(DiscardData, ReplaceVolume)
+        return isinstance(step.args, (DiscardData, ReplaceVolume))
 
     return list(dict.fromkeys(step.node for step in facts.steps if deletes(step)))
 
@@ -339,7 +341,9 @@ def _of_former_members(facts: Facts) -> Iterator[Discarded]:
         return
 
     deleted = pods_losing_volumes(facts)
-    archived = (step.node for step in facts.steps if step.is_a(ArchiveOldData, DecommissionNode))
+    archived = (
+        step.node for step in facts.steps if isinstance(step.args, (ArchiveOldData, DecommissionNode))
+    )
     nodes = [node for node in archived if node not in deleted and not was_member(facts, node)]
 
     reader = facts.reader(CopyReader)
@@ -391,7 +395,7 @@ def was_member(facts: Facts, node: str) -> bool:
 
 def was_removed_by_plan(facts: Facts, node: str) -> bool:
     """The review before that step has judged the node's data."""
-    removals = (step for step in facts.executed if step.is_a(RemoveMember, HaltNode))
+    removals = (step for step in facts.executed if isinstance(step.args, (RemoveMember, HaltNode)))
     return any(step.node == node for step in removals) and not _may_be_recovered(facts)
 
 
@@ -652,7 +656,9 @@ def _describe_amount(old: Sequence[StoredData], saved_revision: int) -> str:
 
 def source_node(steps: Iterable[Step]) -> str:
     """Return the node whose data a recovery keeps; empty for a restore."""
-    sources = (step.node for step in steps if step.is_a(CopyData, SaveStoppedNode, ConfirmSalvage))
+    sources = (
+        step.node for step in steps if isinstance(step.args, (CopyData, SaveStoppedNode, ConfirmSalvage))
+    )
     return next(sources, "")
 
 

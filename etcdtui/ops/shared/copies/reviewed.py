@@ -149,7 +149,7 @@ def _ends_quorum(interrupted: InterruptedPlan) -> bool:
     steps = (*interrupted.entry.before, *interrupted.entry.plan.steps)
     nodes = {archive.node for archive in old_data_steps(steps)}
     waiting = [step for step, mark in interrupted.open if mark is StepStatus.PENDING]
-    if any(step.is_a(StopAll) for step in waiting):
+    if any(isinstance(step.args, StopAll) for step in waiting):
         return False
     return len(all_args(waiting, StopNode)) < quorum_of(len(nodes))
 

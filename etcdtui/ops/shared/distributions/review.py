@@ -28,7 +28,7 @@ def with_distribution(plan: Plan, state: ClusterState) -> Plan:
     if _disarms_alarms(steps, name):
         notes.append(effect(f"whenever {name} starts, it defragments its member and disarms all alarms"))
     notes += _outages(plan, state, name)
-    if name.is_rancher and any(step.is_a(AddMember) for step in steps):
+    if name.is_rancher and any(isinstance(step.args, AddMember) for step in steps):
         notes.append(warning(f"{name} promotes a learner by itself, and removes it after 5 stalled minutes"))
     for removal in all_args(steps, RemoveMember):
         if removal.member is not None and (row := state.row_of_member(removal.member)) is not None:
@@ -38,7 +38,7 @@ def with_distribution(plan: Plan, state: ClusterState) -> Plan:
 
 def _disarms_alarms(steps: Sequence[Step], name: Distribution) -> bool:
     # k3s is one process, so killing etcd restarts all of it. RKE2 exits when it loses its leader lease.
-    return name.is_rancher and any(step.is_a(StartNode, KillNode) for step in steps)
+    return name.is_rancher and any(isinstance(step.args, (StartNode, KillNode)) for step in steps)
 
 
 def check_no_corrupt_alarm(facts: Facts) -> Answers:
@@ -46,7 +46,7 @@ def check_no_corrupt_alarm(facts: Facts) -> Answers:
     state = facts.state
     if state.server is None or not _disarms_alarms(facts.steps, state.server.distribution):
         return
-    if any(step.is_a(DisarmAlarm) for step in facts.steps):
+    if any(isinstance(step.args, DisarmAlarm) for step in facts.steps):
         return
 
     name = state.server.distribution
@@ -74,7 +74,7 @@ def check_has_member(facts: Facts) -> Answers:
 
 def _outages(plan: Plan, state: ClusterState, name: Distribution) -> Iterator[Note]:
     """Describe the effect on Kubernetes. Each API server uses only the member on its own host."""
-    stopped = [step.node for step in plan.steps if step.is_a(StopNode)]
+    stopped = [step.node for step in plan.steps if isinstance(step.args, StopNode)]
     if servers := {node.name: node.server for node in map(state.node, stopped) if node and node.server}:
         services = " and ".join(dict.fromkeys(server.service for server in servers.values()))
         kubelet = " and the kubelet" if name.is_rancher else ""
@@ -85,7 +85,7 @@ def _outages(plan: Plan, state: ClusterState, name: Distribution) -> Iterator[No
             yield warning(f"etcd is part of the k3s process, so the API server on {names} is killed too")
         else:
             yield warning(f"the Kubernetes API server on {names} fails until its etcd is back")
-    if any(step.is_a(Defragment) for step in plan.steps):
+    if any(isinstance(step.args, Defragment) for step in plan.steps):
         text = "the Kubernetes API server on a member's host stalls during its defragmentation"
         restart = f"; after about 10 s, {name} can lose its leader lease and restart"
         yield warning(text + (restart if name.is_rancher else ""))

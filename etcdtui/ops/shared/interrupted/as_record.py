@@ -36,5 +36,5 @@ def may_have_stopped_members(
     if not record.replaces_data or not is_record_lost:
         return False
     if record.is_undo:
-        return any(step.is_a(UnarchiveData) for step, _ in interrupted.open)
-    return any(step.is_a(ArchiveData) or step.has(Trait.STOPS) for step in interrupted.executed)
+        return any(isinstance(step.args, UnarchiveData) for step, _ in interrupted.open)
+    return any(isinstance(step.args, ArchiveData) or step.has(Trait.STOPS) for step in interrupted.executed)

@@ -11,13 +11,12 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.leftovers import STAGED
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown, attempt, split
-from etcdtui.ops.arguments.backups import DeleteCachedSnapshot, SaveStoppedNode
-from etcdtui.ops.arguments.bootstrap import SetUpHost
+from etcdtui.ops.arguments.backups import DeleteCachedSnapshot
 from etcdtui.ops.arguments.certs import NewFiles, NewLeaf, ReplaceLocalFiles
 from etcdtui.ops.arguments.cleanup import RemoveLeftovers
 from etcdtui.ops.arguments.members import AddMember, PrepareNode
 from etcdtui.ops.arguments.purposes import Purpose
-from etcdtui.ops.arguments.recovery import CheckSnapshot, RestoreNode, SaveV2Keys, StageRestore
+from etcdtui.ops.arguments.recovery import CheckSnapshot, RestoreNode, StageRestore
 from etcdtui.ops.arguments.rolling import InstallVersion
 from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.engine.action import Action
@@ -36,51 +35,9 @@ from etcdtui.providers.capabilities import has_hosts
 # -- the options of a new plan -----------------------------------------------------------------
 
 
-def reviewed_options(plan: Plan, steps: Sequence[Step]) -> dict[str, Any]:
-    """Return a plan's options. Earlier releases stored relative paths, which the steps have resolved."""
-    options = dict(plan.options)
-    for name, resolved in _resolved_paths(plan, steps):
-        typed = options.get(name)
-        if isinstance(typed, str) and "://" not in typed and not Path(typed).is_absolute():
-            options[name] = resolved
-    return options
-
-
-def _resolved_paths(plan: Plan, steps: Sequence[Step]) -> Iterator[tuple[str, str]]:
-    """Yield the names of options with the absolute paths that the steps use for them."""
-    if not all_args(steps, DeleteCachedSnapshot):
-        for check in all_args(steps, CheckSnapshot):
-            yield "snapshot", _snapshot_file(check)
-    for install in all_args(steps, InstallVersion):
-        yield "release", install.source
-    for setup in all_args(steps, SetUpHost):
-        if setup.ca_key:
-            yield "ca_key", setup.ca_key
-
-    outputs = [save.path for save in all_args(steps, SaveV2Keys)]
-    outputs += [save.path for save in all_args(steps, SaveStoppedNode)]
-    for path in outputs:
-        yield "directory", str(Path(path).parent)
-
-    for leaf in _new_leaves(steps):
-        key_node, key_path = leaf.ca_key
-        if not key_node and _ends_with(Path(key_path), plan.options.get("ca_key")):
-            yield "ca_key", key_path
-        if leaf.source:
-            for directory in Path(leaf.source[0]).parents:
-                if _ends_with(directory, plan.options.get("from")):
-                    yield "from", str(directory)
-
-
-def _ends_with(path: Path, typed: str | None) -> bool:
-    parts = Path(typed or "").parts
-    return bool(parts) and path.parts[-len(parts) :] == parts
-
-
 def options_to_continue(action: Action, interrupted: InterruptedPlan, provider: Provider) -> dict[str, Any]:
     """Return the options that make a new plan choose the snapshot and the node of an interrupted one."""
-    steps = interrupted.all_steps
-    return {**reviewed_options(interrupted.entry.plan, steps), **action.pinned_options(steps, provider)}
+    return {**interrupted.entry.plan.options, **action.pinned_options(interrupted.all_steps, provider)}
 
 
 def same_snapshot(steps: Sequence[Step], _provider: Provider) -> dict[str, str]:

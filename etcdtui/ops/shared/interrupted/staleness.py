@@ -107,7 +107,7 @@ def _data_changes(interrupted: InterruptedPlan, reader: CopyReader) -> Iterator[
         yield "the cluster serves again"
         return
     remaining = [step for step, _ in interrupted.open]
-    moves_data = any(step.is_a(ArchiveData) or step.has(Trait.FOUNDS) for step in remaining)
+    moves_data = any(isinstance(step.args, ArchiveData) or step.has(Trait.FOUNDS) for step in remaining)
     if not moves_data and (state.leader_id is not None or not any(s.has(Trait.STARTS) for s in remaining)):
         return
 
@@ -142,7 +142,7 @@ def content_of(interrupted: InterruptedPlan, node: str, copy: DataCopy) -> Conte
     founded = [step for step in interrupted.executed if step.has(Trait.FOUNDS) and step.node == node]
     # A recovery can keep the cluster ID, and its survivor then has the old writes.
     is_recovered = (
-        any(not step.is_a(RestoreNode) for step in founded)
+        any(not isinstance(step.args, RestoreNode) for step in founded)
         and data.cluster_id in interrupted.entry.plan.clusters
     )
     if founded and (data.cluster_id == new_cluster_id or is_recovered):

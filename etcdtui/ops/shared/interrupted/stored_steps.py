@@ -11,7 +11,7 @@ from etcdtui.model.unknown import Unknown, attempt, split
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.nodes import StartNode, StopAll, StopNode
 from etcdtui.ops.arguments.recovery import ArchiveData, UnarchiveData
-from etcdtui.ops.arguments.rolling import CanSwitchBack, RestartWithVersion, SwitchVersion
+from etcdtui.ops.arguments.rolling import CanSwitchBack, SwitchVersion, VersionChange
 from etcdtui.ops.engine.plan import Plan, Step, all_args, with_guard
 from etcdtui.ops.engine.resume import InterruptedPlan, undoes_note
 from etcdtui.ops.shared.copies.reading import NO_DATA, CopyReader
@@ -42,7 +42,7 @@ def _with_current_data(plan: Plan, state: ClusterState, provider: Provider) -> P
     replaced = {step.node for step in plan.steps if step.has(Trait.REPLACES_DATA | Trait.JOINS)}
 
     def checked(step: Step) -> Step:
-        if not step.is_a(StartNode) or step.node in replaced:
+        if not isinstance(step.args, StartNode) or step.node in replaced:
             return step
         check = attempt(lambda: check_start(provider, state, step.node))
         if isinstance(check, Unknown) or check.held is None or check.held.empty or not check.overridable:
@@ -75,7 +75,7 @@ def _with_way_made(undo: Plan, interrupted: InterruptedPlan, reader: CopyReader)
             added.append(make_way_step(reader.provider, node, archive_ids[name], undo.id))
 
     # All new data goes before any old data returns, so that a reboot cannot start both clusters.
-    at = next(index for index, step in enumerate(undo.steps) if step.is_a(UnarchiveData))
+    at = next(index for index, step in enumerate(undo.steps) if isinstance(step.args, UnarchiveData))
     return replace(undo, steps=(*undo.steps[:at], *added, *undo.steps[at:]))
 
 
@@ -95,9 +95,11 @@ def _without_needless_moves(undo: Plan, interrupted: InterruptedPlan, reader: Co
     steps = []
     for step in undo.steps:
         is_back = step.node in back
-        if is_back and step.is_a(UnarchiveData):
+        if is_back and isinstance(step.args, UnarchiveData):
             steps.append(revert_settings_step(step.node, archive_ids[step.node]))
-        elif not step.is_a(StopAll) and not (is_back and step.is_a(StopNode, ArchiveData)):
+        elif not isinstance(step.args, StopAll) and not (
+            is_back and isinstance(step.args, (StopNode, ArchiveData))
+        ):
             steps.append(step)
 
     kept = effect(f"the old data is back already on {name_list(back)}: etcd keeps running there")
@@ -140,7 +142,7 @@ def _with_lasting_outage(plan: Plan, interrupted: InterruptedPlan, state: Cluste
         notes = (silent, *notes)
     elif state.members_known and responding < quorum_of(len(state.voters)):
         notes = (minority, *notes)
-    return replace(plan, notes=notes, consequences=())
+    return replace(plan, notes=notes)
 
 
 def _with_safe_switches(plan: Plan, state: ClusterState, provider: Provider) -> Plan:
@@ -150,14 +152,22 @@ def _with_safe_switches(plan: Plan, state: ClusterState, provider: Provider) -> 
     """
     steps: list[Step] = []
     for index, step in enumerate(plan.steps):
-        if (change := step.args_of(SwitchVersion) or step.args_of(RestartWithVersion)) is None:
+        if not isinstance(step.args, VersionChange):
             steps.append(step)
             continue
         node = state.node(step.node)
-        is_stopped = any(other.is_a(StopNode) and other.node == step.node for other in steps)
-        is_started = any(other.is_a(StartNode) and other.node == step.node for other in plan.steps[index:])
-        if step.is_a(SwitchVersion) and node and node.run_state.has_process and is_started and not is_stopped:
+        is_stopped = any(isinstance(other.args, StopNode) and other.node == step.node for other in steps)
+        is_started = any(
+            isinstance(other.args, StartNode) and other.node == step.node for other in plan.steps[index:]
+        )
+        if (
+            isinstance(step.args, SwitchVersion)
+            and node
+            and node.run_state.has_process
+            and is_started
+            and not is_stopped
+        ):
             row = state.row_of_node(node.name)
             steps.append(stop_step(provider, row, node, [loss([(row, node)], "stopping")]))
-        steps += with_guard([step], CanSwitchBack(change.version))
+        steps += with_guard([step], CanSwitchBack(step.args.version))
     return replace(plan, steps=tuple(steps))

@@ -125,7 +125,7 @@ def _defrag(args: Defragment, context: Context) -> str:
     target = transferee(state) if state.leader_id == args.member else None
     if target is not None:
         report_progress(f"{name} is now the leader: moving leadership to {sanitize(target.name)}")
-        EXECUTORS[MoveLeader.verb](MoveLeader(args.member, target.member_id or 0).stored(), context)
+        EXECUTORS[MoveLeader.verb](MoveLeader(args.member, target.member_id or 0), context)
     _wait_for_compaction(args.member, context)
     _wait_until_caught_up(args.member, context)
     api = context.writer(args.member)

@@ -8,8 +8,7 @@ from etcdtui.model.state.quorum import after_losing
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.members import ReplaceVolume
-from etcdtui.ops.arguments.nodes import KeepsData
-from etcdtui.ops.engine.answers import Check, Lift, Refusal
+from etcdtui.ops.engine.answers import KEEPS_DATA, Lift, Refusal
 from etcdtui.ops.engine.assurances import Assurance, Stake
 from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts, optional
@@ -65,7 +64,7 @@ def _refuse_losses(losses: Mapping[Obstacle, Sequence[str]], state: ClusterState
             lift = Lift.REPAIR if obstacle.origin is Origin.EPHEMERAL else Lift.DATA_LOSS
         verb = "would" if obstacle.is_certain else "may"
         text = f"the data of {name_list(nodes)} {verb} be lost: {reason}; {obstacle.remedy}"
-        yield Refusal(sanitize(text, 700), lift, check=Check(KeepsData.check), subjects=tuple(nodes))
+        yield Refusal(sanitize(text, 700), lift, check=KEEPS_DATA, subjects=tuple(nodes))
 
 
 def _refuse_stop(obstacle: Obstacle, nodes: Sequence[str], facts: Facts) -> Refusal:

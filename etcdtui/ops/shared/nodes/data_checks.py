@@ -18,10 +18,10 @@ from etcdtui.model.state.quorum import is_responding, quorum_of
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import ABSENT, PRESENT, Presence, Unknown, attempt, split
 from etcdtui.model.waivers import Risk
+from etcdtui.ops.arguments.base import CheckArgs
 from etcdtui.ops.arguments.nodes import DataIsOlder
 from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.engine.node_data import read_data, unread_warning
-from etcdtui.ops.engine.plan import Check, checks
 from etcdtui.ops.engine.records.last_seen import LastSeen, last_seen
 from etcdtui.ops.shared.copies.comparison import Effort
 from etcdtui.ops.shared.copies.reading import CopyReader
@@ -108,7 +108,7 @@ class StartCheck:
         held = [f"{sanitize(self.node)}: {self.held.sentence()}"] if self.held is not None else []
         return (*held, *self.warnings)
 
-    def guards(self) -> tuple[Check, ...]:
+    def guards(self) -> tuple[CheckArgs, ...]:
         """Return a guard that blocks the start unless the operator overrides it, if there is a problem.
 
         Raises CannotPlan if the problem cannot be overridden.
@@ -116,7 +116,7 @@ class StartCheck:
         if self.problem and not self.overridable:
             raise CannotPlan(self.problem, self.hint)
         reason = f"{self.problem}; {self.hint}"
-        return checks(DataIsOlder(self.node, reason, self.loses_data)) if self.problem else ()
+        return (DataIsOlder(self.node, reason, self.loses_data),) if self.problem else ()
 
     def accepted(self) -> int | UnsetType:
         """Return the `StartNode.raft_index` that records the operator's acceptance of this data."""

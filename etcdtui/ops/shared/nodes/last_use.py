@@ -54,7 +54,9 @@ def check_last_use(facts: Facts) -> Answers:
             yield from (Assurance(Stake.START, name, ONLY_DIRECTORY) for name in started)
         return
 
-    source = next((step.node for step in facts.steps if step.is_a(CopyData, SaveStoppedNode)), "")
+    source = next(
+        (step.node for step in facts.steps if isinstance(step.args, (CopyData, SaveStoppedNode))), ""
+    )
     if source and not (facts.plan.mode.continues and facts.plan.is_mid_rebuild):
         yield from _check_recovery(facts, hosts, source)
     elif gets_other_data(facts.plan) or facts.plan.has(Trait.REPLACES_DATA) or facts.plan.creates_cluster:
@@ -66,13 +68,13 @@ def check_last_use(facts: Facts) -> Answers:
 
 
 def gets_other_data(plan: Plan) -> bool:
-    is_restore = any(step.is_a(RestoreNode) for step in plan.steps)
+    is_restore = any(isinstance(step.args, RestoreNode) for step in plan.steps)
     return plan.has(Trait.JOINS) or is_restore or (plan.mode.continues and plan.is_mid_rebuild)
 
 
 def _starting(facts: Facts) -> list[Node]:
     """Return the nodes that the steps start, except those that already run on their data and restart."""
-    started = {step.node for step in facts.steps if step.is_a(StartNode)}
+    started = {step.node for step in facts.steps if isinstance(step.args, StartNode)}
     stopped = {step.node for step in facts.steps if step.has(Trait.STOPS)}
     nodes = (node for node in facts.state.nodes if node.name in started)
     return [node for node in nodes if not (node.name in stopped and node.run_state.has_process)]
@@ -149,7 +151,7 @@ def _elects_complete_leader(facts: Facts, uses: Mapping[str, LastUse], certain: 
         return False
 
     # A plan can wait for a leader before it starts the rest.
-    first = {step.node for step in takewhile(lambda step: step.is_a(StartNode), facts.steps)}
+    first = {step.node for step in takewhile(lambda step: isinstance(step.args, StartNode), facts.steps)}
     first |= {node.name for node in facts.state.nodes if node.run_state.has_process}
     electorate = first & uses.keys() if len(first & uses.keys()) >= quorum else set(uses)
 

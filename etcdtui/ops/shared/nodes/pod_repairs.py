@@ -22,7 +22,9 @@ def is_avoided(obstacle: Obstacle, pod: str, facts: Facts) -> bool:
         return True
 
     steps = facts.plan.steps
-    gets_new_volume = any(step.is_a(ReplaceVolume, AbandonVolume) and step.node == pod for step in steps)
+    gets_new_volume = any(
+        isinstance(step.args, (ReplaceVolume, AbandonVolume)) and step.node == pod for step in steps
+    )
     if obstacle.lack is Lack.DATA:
         # The planner has judged the loss of that volume.
         return gets_new_volume and obstacle.origin is not Origin.EPHEMERAL
@@ -48,16 +50,18 @@ def is_avoided(obstacle: Obstacle, pod: str, facts: Facts) -> bool:
 def _keeps_pod(pod: str, parts: Orchestration, facts: Facts) -> bool:
     """Return whether the steps only stop its container, which then starts again as it was."""
     stops = (step for step in facts.steps if step.has(Trait.STOPS | Trait.RESTARTS))
-    is_only_stopped = all(step.is_a(StopNode) for step in stops)
+    is_only_stopped = all(isinstance(step.args, StopNode) for step in stops)
     return is_only_stopped and bool(parts.pods.in_place_notes(pod)) and not parts.replicas.manages_members()
 
 
 def _tries_repair_first(obstacle: Obstacle, pod: str, facts: Facts) -> bool:
     """Return whether a failing pod is changed before this one. The check runs again before each restart."""
     for step in facts.plan.steps[facts.index :]:
-        if step.node in obstacle.shown_by and step.is_a(Reconfigure, RestartWithVersion, ReplaceVolume):
+        if step.node in obstacle.shown_by and isinstance(
+            step.args, (Reconfigure, RestartWithVersion, ReplaceVolume)
+        ):
             return True
         if step.has(Trait.STOPS | Trait.RESTARTS) and (step.node == pod or step.has(Trait.ALL_NODES)):
             # An undo brings back the template with which this pod has run.
-            return facts.plan.undoes and step.is_a(Reconfigure, RestartWithVersion)
+            return facts.plan.undoes and isinstance(step.args, (Reconfigure, RestartWithVersion))
     return False

@@ -20,7 +20,7 @@ def proposals(provider: Provider, steps: Iterable[Step]) -> dict[str, Proposal]:
     """Return the commands of the found members that these steps start, by node."""
     if (hosts := provider.host_access) is None:
         return {}
-    nodes = (step.node for step in steps if step.is_a(StartNode))
+    nodes = (step.node for step in steps if isinstance(step.args, StartNode))
     return {node: proposal for node in nodes if (proposal := hosts.proposal(node)) is not None}
 
 

@@ -91,7 +91,7 @@ def moment_of_start(provider: Provider, state: ClusterState, name: str) -> Abstr
 
 def moment_of_first_step(provider: Provider, state: ClusterState, plan: Plan) -> AbstractContextManager[None]:
     """If a plan begins with a start, read the node while the guards poll. Call it with the locks held."""
-    if plan.steps and plan.steps[0].is_a(StartNode):
+    if plan.steps and isinstance(plan.steps[0].args, StartNode):
         return moment_of_start(provider, state, plan.steps[0].node)
     return nullcontext()
 

@@ -27,7 +27,7 @@ from etcdtui.suggestions import Command
 
 
 def _has_guard(plan: Plan, *kinds: type[CheckArgs]) -> bool:
-    return any(check.is_a(*kinds) for step in plan.steps for check in step.guards)
+    return any(isinstance(check, kinds) for step in plan.steps for check in step.guards)
 
 
 def check_stops(facts: Facts) -> Answers:
@@ -47,8 +47,8 @@ def check_stops(facts: Facts) -> Answers:
         stopped = {node.name for node in state.nodes}
     for step in plan.steps:
         for check in step.guards:
-            if guarded := check.args_of(QuorumAfterLoss):
-                stopped -= set(guarded.nodes)
+            if isinstance(check, QuorumAfterLoss):
+                stopped -= set(check.nodes)
 
     removed = removed_by(plan.steps)
     voters = [
@@ -57,7 +57,7 @@ def check_stops(facts: Facts) -> Answers:
         if row.node and row.node.name in stopped and row.member_id not in removed
     ]
     if voters:
-        yield quorum_after_loss(QuorumAfterLoss.read(loss(voters, "stopping").args), state)
+        yield quorum_after_loss(loss(voters, "stopping"), state)
 
 
 def voter_data(provider: Provider, state: ClusterState) -> dict[str, StoredData]:
@@ -126,7 +126,12 @@ def check_expectations(facts: Facts) -> Answers:
         for difference in differences(step, facts.state, facts.provider):
             yield replace(difference, reason=f"{difference.reason}: {advice}", subjects=(step.node,))
 
-        edit = step.args_of(Reconfigure)
-        if edit and edit.undo and edit.settings_paths and step.expects.settings is None:
+        edit = step.args
+        if (
+            isinstance(edit, Reconfigure)
+            and edit.undo
+            and edit.settings_paths
+            and step.expects.settings is None
+        ):
             text = f"later changes to the settings of {step.node} are reverted too, if there are any"
             yield Refusal(f"{text}: {advice}", Lift.WAIVER, subjects=(step.node,))

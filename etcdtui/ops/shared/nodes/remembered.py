@@ -22,7 +22,7 @@ def check_remembered_commands(facts: Facts) -> Answers:
     if hosts is None or gets_other_data(facts.plan):
         return
 
-    started = {step.node for step in facts.steps if step.is_a(StartNode)}
+    started = {step.node for step in facts.steps if isinstance(step.args, StartNode)}
     nodes = [node for node in facts.state.nodes if node.name in started and node.remembered_at is not None]
     by_age: dict[str, list[str]] = {}
     for node in nodes:

@@ -24,8 +24,8 @@ def is_repaired(obstacle: Obstacle, node: str, facts: Facts) -> bool:
         return True
     if obstacle.ends_with_data:
         steps = [step for step in plan.steps if step.node == node]
-        is_source = any(step.is_a(CopyData, ForceNewCluster) for step in steps)
-        return not is_source and any(step.is_a(ArchiveData, RestoreNode) for step in steps)
+        is_source = any(isinstance(step.args, (CopyData, ForceNewCluster)) for step in steps)
+        return not is_source and any(isinstance(step.args, (ArchiveData, RestoreNode)) for step in steps)
     if obstacle.terms is None:
         return False
     changed = chosen_settings(facts) or ()
@@ -48,7 +48,7 @@ def chosen_settings(facts: Facts) -> Changes | None:
 
 
 def changes_version(plan: Plan) -> bool:
-    return any(step.is_a(SwitchVersion, RestartWithVersion) for step in plan.steps)
+    return any(isinstance(step.args, (SwitchVersion, RestartWithVersion)) for step in plan.steps)
 
 
 def is_changed(terms: str, changed: Collection[str], has_other_version: bool) -> bool:

@@ -3,9 +3,12 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
+from msgspec import UNSET
+
 from etcdtui.model.cluster import EndpointRow, Node, RunState
 from etcdtui.model.notes import StepResult
 from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.base import CheckArgs
 from etcdtui.ops.arguments.cluster import ClusterHealthy
 from etcdtui.ops.arguments.nodes import (
     MemberDown,
@@ -25,7 +28,7 @@ from etcdtui.ops.arguments.recovery import (
 )
 from etcdtui.ops.arguments.rolling import Restarted
 from etcdtui.ops.engine.executors import Context, execute
-from etcdtui.ops.engine.plan import AnyCheck, Check, Step, checks
+from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.shared.nodes.data_checks import StartCheck
 from etcdtui.ops.shared.nodes.executors import plan_stop_all
 from etcdtui.providers.base import STOP_TIMEOUT, Provider
@@ -52,10 +55,10 @@ def member_of(row: EndpointRow | None) -> int | None:
     return row.member_id if row is not None else None
 
 
-def loss(rows: Sequence[tuple[EndpointRow | None, Node]], doing: str) -> Check:
+def loss(rows: Sequence[tuple[EndpointRow | None, Node]], doing: str) -> QuorumAfterLoss:
     """Return the quorum guard for nodes and members that go down together."""
     members = tuple(member for row, _ in rows if (member := member_of(row)) is not None)
-    return Check.of(QuorumAfterLoss(members, tuple(node.name for _, node in rows), doing))
+    return QuorumAfterLoss(members, tuple(node.name for _, node in rows), doing)
 
 
 def start_step(
@@ -81,10 +84,10 @@ def start_step(
         # The operator may want a node stopped that could not start again.
         call = call.unchecked()
     start = bare_start(node.name, call, healthy if wait else running, timeout)
-    return replace(start, guards=checks(NodeStopped(node.name))) if guard else start
+    return replace(start, guards=(NodeStopped(node.name),)) if guard else start
 
 
-def bare_start(node: str, call: Operation | str, verify: AnyCheck, timeout: float) -> Step:
+def bare_start(node: str, call: Operation | str, verify: CheckArgs, timeout: float) -> Step:
     """Return the step that starts a node, without guards and undo."""
     return Step.of(StartNode(node), f"start {sanitize(node)}", call, verify=verify, verify_timeout=timeout)
 
@@ -100,16 +103,17 @@ def with_data(start: Step, check: StartCheck) -> Step:
 
     Raises CannotPlan if the node has lost its data.
     """
-    accepting = start.with_args(StartNode(start.node, raft_index=check.accepted()))
-    return replace(accepting, guards=(*start.guards, *check.guards()))
+    if (accepted := check.accepted()) is not UNSET:
+        start = start.with_fields(raft_index=accepted)
+    return replace(start, guards=(*start.guards, *check.guards()))
 
 
-def stop_step(provider: Provider, row: EndpointRow | None, node: Node, guards: Iterable[AnyCheck]) -> Step:
+def stop_step(provider: Provider, row: EndpointRow | None, node: Node, guards: Iterable[CheckArgs]) -> Step:
     """Return the step that stops a node gracefully; undoing it starts the node."""
     stop = bare_stop(row, node, lifecycle_of(provider).plan_stop(node.name))
-    verify = Check.of(MemberDown(node.name, member_of(row), node.pid))
+    verify = MemberDown(node.name, member_of(row), node.pid)
     return replace(
-        stop, guards=checks(*guards), verify=verify, undo=start_step(provider, row, node, is_undo=True)
+        stop, guards=tuple(guards), verify=verify, undo=start_step(provider, row, node, is_undo=True)
     )
 
 
@@ -128,8 +132,8 @@ def restart_step(
     provider: Provider,
     row: EndpointRow | None,
     node: Node,
-    guards: Iterable[AnyCheck],
-    verify: AnyCheck | None = None,
+    guards: Iterable[CheckArgs],
+    verify: CheckArgs | None = None,
 ) -> Step:
     """Return the step that restarts a node and waits until its member is healthy.
 

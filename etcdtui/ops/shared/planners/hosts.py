@@ -7,7 +7,6 @@ from etcdtui import paths
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.notes import Notes, StepResult
 from etcdtui.model.text import sanitize
-from etcdtui.ops.arguments.nodes import StopNode
 from etcdtui.ops.engine.executors import Context
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.shared.nodes.executors import stop
@@ -96,7 +95,7 @@ class HostPlanner:
         if self.provider.lifecycle is None or row.node is None or self.is_out_of_reach(row.node):
             return []
         (stop,) = self.bare_stops([(None, row.node)])
-        return [stop.with_args(StopNode(row.node.name, STOP_TIMEOUT, row.member_id))]
+        return [stop.with_fields(member=row.member_id)]
 
     def decommission(self, node: str, /) -> Operation:
         operation = provisioning_of(self.provider).plan_decommission(node)

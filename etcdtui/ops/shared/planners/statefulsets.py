@@ -9,7 +9,7 @@ from etcdtui.model.notes import Notes, StepResult
 from etcdtui.ops.arguments.nodes import NodesDown, StopAll
 from etcdtui.ops.arguments.recovery import DryRunRestore, NodesRunning, NodesStopped
 from etcdtui.ops.engine.executors import Context
-from etcdtui.ops.engine.plan import Check, Step
+from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.shared.nodes.steps import Pair, start_all_step, stop_all_step
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import lifecycle_of, provisioning_of
@@ -46,7 +46,7 @@ class StatefulSetPlanner:
         return [stop_all_step(self.provider, StopAll(hold=True), NodesStopped(), None)]
 
     def bare_starts(self, nodes: Sequence[Node], /) -> list[Step]:
-        running = Check.of(NodesRunning(tuple(pod.name for pod in nodes)))
+        running = NodesRunning(tuple(pod.name for pod in nodes))
         return [replace(start_all_step(self.provider), verify=running)]
 
     # -- settings, files and versions ------------------------------------------------------

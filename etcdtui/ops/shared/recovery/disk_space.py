@@ -6,9 +6,8 @@ from dataclasses import replace
 from etcdtui.model.state.space import WAL_SEGMENT_BYTES
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.unknown import Unknown, attempt, split
-from etcdtui.ops.arguments.nodes import HasDiskSpace
 from etcdtui.ops.arguments.recovery import CheckSnapshot, StageBesidePods, StageRestore
-from etcdtui.ops.engine.answers import Lift
+from etcdtui.ops.engine.answers import ROOM_FOR_RESTORE, Lift
 from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts, Moment, optional
 from etcdtui.ops.shared.checks.disk_space import no_space
@@ -55,7 +54,7 @@ def missing_space(provider: Provider, nodes: Sequence[str], size: int) -> str | 
 
 def check_restore_space(facts: Facts) -> Answers:
     # The files of an earlier attempt take up space that the step frees again.
-    if any(step.is_a(StageRestore, StageBesidePods) for step in facts.executed):
+    if any(isinstance(step.args, (StageRestore, StageBesidePods)) for step in facts.executed):
         return
 
     sizes = {check.path: check.size for check in all_args((*facts.executed, *facts.steps), CheckSnapshot)}
@@ -69,7 +68,7 @@ def check_restore_space(facts: Facts) -> Answers:
             yield optional(lacks.about("the free disk space"))
         elif lacks:
             # A live restore is always overridden, and that must not cover a disk that has filled up since.
-            was_shown = any(refusal.check.is_a(HasDiskSpace) for refusal in facts.plan.refusals)
+            was_shown = any(refusal.check == ROOM_FOR_RESTORE for refusal in facts.plan.refusals)
             yield replace(
                 no_space(lacks),
                 lift=Lift.WAIVER if facts.moment is Moment.REVIEW or was_shown else Lift.REPAIR,

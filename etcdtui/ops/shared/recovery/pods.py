@@ -3,6 +3,8 @@
 from collections.abc import Iterator, Sequence
 from functools import partial
 
+from msgspec import structs
+
 from etcdtui.errors import ProviderError
 from etcdtui.model.notes import StepResult, Topic, warning
 from etcdtui.model.text import name_list, sanitize
@@ -39,7 +41,7 @@ def early_staging_steps(pairs: Sequence[Pair], stage: StageRestore) -> tuple[Ste
         "in a helper pod on each volume: delete the temporary directory",
     )
     step = Step.of(
-        StageBesidePods.read(stage.stored()),
+        StageBesidePods(**structs.asdict(stage)),
         f"prepare the restored data beside {names}, before the stop",
         "start the helper pods beside the pods, where that is possible, and restore the snapshot into a "
         "temporary directory on each volume",

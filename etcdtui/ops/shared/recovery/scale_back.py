@@ -15,5 +15,5 @@ def scale_back_task(state: ClusterState, text: str, voters: int, topic: Topic = 
     if learner_fault(version for status in state.answers if (version := parse_version(status.version))):
         # The second member is a voter before it runs. The console asks for this waiver in its review.
         text += "; without learners, writes fail until the second member runs"
-        scale = replace(scale, flags=("--waive", QuorumAfterChange.check))
+        scale = replace(scale, flags=("--waive", QuorumAfterChange.name))
     return task(text, scale, topic=topic)

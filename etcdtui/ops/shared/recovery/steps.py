@@ -266,7 +266,7 @@ def archive_others_steps(request: Request, others: Sequence[Node], *, is_fenced:
         args = ArchiveData(
             node.name, request.plan_id, optional=True, earlier=names[:index], tolerated=tolerated
         )
-        yield archive_step(request.provider, node, request.plan_id, optional=True).with_args(args)
+        yield replace(archive_step(request.provider, node, request.plan_id, optional=True), args=args)
 
 
 def unarchive_step(provider: Provider, node: Node, archive_id: str, *, optional: bool = False) -> Step:
@@ -290,7 +290,7 @@ def make_way_step(
     args = ArchiveData(
         node.name, f"{archive_id}-{suffix}", makes_way_for=archive_id, new_cluster_id=new_cluster_id
     )
-    return replace(archive_step(provider, node, args.archive_id).with_args(args), undo=None)
+    return replace(archive_step(provider, node, args.archive_id), args=args, undo=None)
 
 
 # -- a new cluster from one snapshot -----------------------------------------------------------

@@ -137,5 +137,7 @@ def _installations(request: Request, steps: Iterable[Step]) -> dict[str, Install
     # A diagnosis has no reader. It only asks whether the action is possible.
     if access is None or request.reader is None:
         return {}
-    changing = sorted(step.node for step in steps if step.is_a(SwitchVersion, RestartWithVersion))
+    changing = sorted(
+        step.node for step in steps if isinstance(step.args, (SwitchVersion, RestartWithVersion))
+    )
     return {name: access.installation(name) for name in changing}

@@ -5,10 +5,11 @@ from collections.abc import Iterable
 
 from etcdtui.errors import UsageError
 from etcdtui.model.text import sanitize
-from etcdtui.ops.arguments.rolling import PullImage, RestartWithVersion, SwitchVersion
+from etcdtui.ops.arguments.base import CheckArgs
+from etcdtui.ops.arguments.rolling import PullImage, RestartWithVersion, VersionChange
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, executor
-from etcdtui.ops.engine.plan import AnyCheck, Step
+from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.shared.rolling.options import VersionOptions
 from etcdtui.providers.base import Provider
 from etcdtui.providers.operation import Operation
@@ -52,7 +53,7 @@ def pull_steps(provider: Provider, steps: Iterable[Step]) -> tuple[Step, ...]:
     """Return the steps that pull the images which these steps set, one for each StatefulSet."""
     pulls: dict[str, PullImage] = {}
     for step in steps:
-        if (change := step.args_of(RestartWithVersion) or step.args_of(SwitchVersion)) and change.image:
+        if isinstance(change := step.args, VersionChange) and change.image:
             pull = PullImage(change.node, change.image, change.version)
             pulls.setdefault(change.node.rpartition("-")[0], pull)
     return tuple(
@@ -71,7 +72,7 @@ def _pull(args: PullImage, context: Context) -> Operation:
 
 
 def upgrade_step(
-    provider: Provider, args: RestartWithVersion, guards: Iterable[AnyCheck], verify: AnyCheck
+    provider: Provider, args: RestartWithVersion, guards: Iterable[CheckArgs], verify: CheckArgs
 ) -> Step:
     """Return the step that sets a pod's image and restarts it."""
     title = f"restart {sanitize(args.node)} with etcd {sanitize(args.version)}"

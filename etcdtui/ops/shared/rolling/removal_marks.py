@@ -32,7 +32,7 @@ def check_removal_marks(facts: Facts) -> Answers:
     if all_respond and oldest is not None and oldest.minor >= target.minor:
         return
 
-    nodes = [step.node for step in facts.steps if step.is_a(SwitchVersion, RestartWithVersion)]
+    nodes = [step.node for step in facts.steps if isinstance(step.args, (SwitchVersion, RestartWithVersion))]
     on_disk = {} if facts.provider.inspector.needs_helper_pod else read_data(facts.provider, nodes)
     affected = []
     for node in nodes:

@@ -11,6 +11,7 @@ from etcdtui.model.releases.versions import Version, minor_version
 from etcdtui.model.state.quorum import quorum_status, transferee
 from etcdtui.model.state.topology import unidentified_nodes
 from etcdtui.model.text import name_list, sanitize
+from etcdtui.ops.arguments.base import CheckArgs
 from etcdtui.ops.arguments.nodes import NodeStopped
 from etcdtui.ops.arguments.rolling import (
     CancelDowngrade,
@@ -28,7 +29,7 @@ from etcdtui.ops.arguments.rolling import (
     VersionSwitched,
 )
 from etcdtui.ops.engine.action import require_member_list
-from etcdtui.ops.engine.plan import Check, Step, checks
+from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.shared.nodes import steps as nodes
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.rolling import (
@@ -125,15 +126,13 @@ class Turn:
     transfer: tuple[Step, ...]
     """For the leader: the step that first moves leadership away."""
 
-    def guards(self, doing: str) -> tuple[Check, ...]:
+    def guards(self, doing: str) -> tuple[CheckArgs, ...]:
         others = tuple(sorted({*self.exclude, self.row.member_id or 0}))
-        return checks(nodes.loss([(self.row, self.node)], doing), OthersHealthy(others))
+        return (nodes.loss([(self.row, self.node)], doing), OthersHealthy(others))
 
-    def settled(self, version: str, run: str | None = None) -> Check:
+    def settled(self, version: str, run: str | None = None) -> CheckArgs:
         member = self.row.member_id
-        return Check.of(
-            HealthyAgain(self.node.name, member, self.exclude, self.stable_for, version or None, run)
-        )
+        return HealthyAgain(self.node.name, member, self.exclude, self.stable_for, version or None, run)
 
 
 def turns(rolling: RollingPlan) -> Iterator[Turn]:
@@ -163,7 +162,7 @@ def steps(
 def _pin_to_member(step: Step, member: int | None) -> Step:
     """Make a step and its undo refuse to run if the node belongs to a different member by then."""
     undo = _pin_to_member(step.undo, member) if step.undo is not None else None
-    return replace(step, args={**step.args, "member": member}, undo=undo)
+    return replace(step.with_fields(member=member), undo=undo)
 
 
 def move_step(leader: EndpointRow, target: EndpointRow, *, is_exact: bool = False) -> Step:
@@ -214,7 +213,7 @@ class _NodeChange:
         undo = switch_step(releases, SwitchVersion(node.name, before, image=old_image)) if before else None
         switch = switch_step(releases, SwitchVersion(node.name, version, image=image, start=running), undo)
         # To switch back, the node must be stopped again.
-        guards = checks(*([CanSwitchBack(before)] if before else []), turn.guards("stopping")[0])
+        guards = (*([CanSwitchBack(before)] if before else []), turn.guards("stopping")[0])
         return [*stops, switch, self._start(version, self._stop(guards, None))]
 
     def _start(self, version: str = "", undo: Step | None = None, *, is_undo: bool = False) -> Step:
@@ -224,7 +223,7 @@ class _NodeChange:
         call = call.unchecked() if is_undo else call
         return replace(nodes.bare_start(name, call, self.turn.settled(version), SETTLE_TIMEOUT), undo=undo)
 
-    def _stop(self, guards: tuple[Check, ...], undo: Step | None) -> Step:
+    def _stop(self, guards: tuple[CheckArgs, ...], undo: Step | None) -> Step:
         call = lifecycle_of(self.provider).plan_stop(self.turn.node.name)
         return replace(nodes.bare_stop(self.turn.row, self.turn.node, call), guards=guards, undo=undo)
 
@@ -235,7 +234,7 @@ class _NodeChange:
         if not commands.undo or not before:
             return step
         undo = self._command_step(commands.undo, before)
-        return replace(step, undo=replace(undo, guards=checks(CanSwitchBack(before), undo.guards[0])))
+        return replace(step, undo=replace(undo, guards=(CanSwitchBack(before), undo.guards[0])))
 
     def _command_step(self, command: str, version: str) -> Step:
         name = self.turn.node.name

@@ -56,7 +56,7 @@ def check_version_change(facts: Facts) -> Answers:
     yield from check_passwords(facts, target)
 
     has_gates = any(
-        check.is_a(CanUpgrade, CanDowngrade) for step in facts.plan.steps for check in step.guards
+        isinstance(check, (CanUpgrade, CanDowngrade)) for step in facts.plan.steps for check in step.guards
     )
     if not has_gates:
         for gate in storage_gates(facts.state):

@@ -65,7 +65,7 @@ def with_first_snapshot(plan: Plan, request: Request, interrupted: InterruptedPl
         return replace(plan, notes=(*plan.notes, *notes))
 
     # A resumed plan has its stored step, and the profile may name another location by now.
-    steps = tuple(step for step in plan.steps if not step.is_a(SaveFirst))
+    steps = tuple(step for step in plan.steps if not isinstance(step.args, SaveFirst))
     if not _is_risky(plan, request):
         return plan
     if SaveOption.of(request).no_save:
@@ -83,7 +83,7 @@ def with_first_snapshot(plan: Plan, request: Request, interrupted: InterruptedPl
 
 
 def _is_snapshot_open(interrupted: InterruptedPlan) -> bool:
-    return any(step.is_a(SaveFirst) for step, _ in interrupted.open)
+    return any(isinstance(step.args, SaveFirst) for step, _ in interrupted.open)
 
 
 def _beginning_with(plan: Plan, steps: tuple[Step, ...], note: Note) -> Plan:
@@ -121,7 +121,7 @@ def _deletes_quorum(plan: Plan, state: ClusterState) -> bool:
 
 
 def _ends_pod(step: Step) -> bool:
-    is_stop = step.has(Trait.STOPS | Trait.RESTARTS) and not step.is_a(RemoveMember)
+    is_stop = step.has(Trait.STOPS | Trait.RESTARTS) and not isinstance(step.args, RemoveMember)
     return is_stop or step.awaits(NodeDecommissioned)
 
 

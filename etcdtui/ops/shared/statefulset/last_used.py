@@ -10,7 +10,7 @@ from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.text import name_list
 from etcdtui.model.unknown import Unknown, split
 from etcdtui.ops.arguments.nodes import DataIsOlder, StartAll
-from etcdtui.ops.engine.answers import Check, Lift, Refusal
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.assurances import Assurance, Stake
 from etcdtui.ops.engine.node_data import read_data
 from etcdtui.ops.engine.preconditions import Answers, Facts
@@ -32,7 +32,7 @@ def check_volumes_used_last(facts: Facts) -> Answers:
         return
 
     names = nodes_at_stake(facts.steps, Stake.START, state)
-    if any(step.is_a(StartAll) for step in facts.steps):
+    if any(isinstance(step.args, StartAll) for step in facts.steps):
         held = facts.reader(voter_data)
         yield from _check_not_rolled_back(state, held)
     else:
@@ -87,4 +87,4 @@ def _check_not_rolled_back(state: ClusterState, held: Mapping[str, StoredData]) 
         f"the data of {name_list(older)} has gone back: {name} has raft index {held[name].raft_index}, "
         f"but had {older[name].raft_index} at {older[name].when}; bring back the volumes that were used last"
     )
-    yield Refusal(reason, Lift.DATA_LOSS, check=Check.of(DataIsOlder(name, reason, loses_data=True)))
+    yield Refusal(reason, Lift.DATA_LOSS, check=DataIsOlder.name)

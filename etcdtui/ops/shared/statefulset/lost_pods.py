@@ -6,8 +6,6 @@ A pod is force-deleted only after its member was removed, or if the operator has
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 
-from msgspec import structs
-
 from etcdtui.errors import CannotPlan, UsageError
 from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.model.notes import Note, harm, warning
@@ -32,7 +30,7 @@ from etcdtui.ops.arguments.rolling import RestartWithVersion
 from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.engine.action import Kind, Options, option
 from etcdtui.ops.engine.executors import Context, executor
-from etcdtui.ops.engine.plan import Check, Plan, Step
+from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.shared.statefulset.volume_loss import lost_volume_notes, voters_of
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import has_pods
@@ -86,7 +84,12 @@ def with_lost_pods(
         plan = _without_machines(plan, provider, state, given, obstacles)
     _require_possible(plan, state, obstacles, has_option=lost is not None)
     for step in plan.steps:
-        if step.is_a(ReplaceVolume) and step.node in obstacles and may_probe and not plan.mode.continues:
+        if (
+            isinstance(step.args, ReplaceVolume)
+            and step.node in obstacles
+            and may_probe
+            and not plan.mode.continues
+        ):
             plan = _insert(plan, 0, _placement_step(provider, [step.node]))
     return _start_others(plan, state, obstacles)
 
@@ -101,7 +104,7 @@ def require_able_to_start(provider: Provider, state: ClusterState, nodes: Iterab
 
 def _pods_of(step: Step, state: ClusterState) -> Iterator[tuple[str, Collection[Stuck]]]:
     for kind, fails_with in _FAILS_WITH.items():
-        if step.is_a(kind):
+        if isinstance(step.args, kind):
             yield from ((node.name, fails_with) for node in state.nodes if step.node in ("", node.name))
 
 
@@ -123,7 +126,7 @@ def _find_obstacles(
 def _require_possible(
     plan: Plan, state: ClusterState, obstacles: Mapping[str, Obstacle], *, has_option: bool
 ) -> None:
-    abandoned = {step.node for step in plan.steps if step.is_a(AbandonVolume)}
+    abandoned = {step.node for step in plan.steps if isinstance(step.args, AbandonVolume)}
     blocked = {
         name: obstacles[name]
         for step in plan.steps
@@ -162,11 +165,13 @@ def _without_machines(
     for name in lost:
         node = state.node(name)
         what = str(Option("lost", sanitize(name)))
-        if node is None or not any(step.is_a(ArchiveData) and step.node == name for step in plan.steps):
+        if node is None or not any(
+            isinstance(step.args, ArchiveData) and step.node == name for step in plan.steps
+        ):
             raise UsageError(f"{what}: not a pod of this cluster", "name pods, not Kubernetes nodes")
         if _responds(state, name) or (name not in obstacles and node.run):
             raise UsageError(f"{what}: no problem with its machine is known", "omit it")
-        if any(step.is_a(SaveStoppedNode) and step.node == name for step in plan.steps):
+        if any(isinstance(step.args, SaveStoppedNode) and step.node == name for step in plan.steps):
             raise UsageError(f"{what}: its data cannot be read", "recover from another node")
     released = [name for name in lost if name in obstacles and obstacles[name].kind is Stuck.LOST]
     for name in released:
@@ -174,9 +179,9 @@ def _without_machines(
         plan = _insert(plan, _index(plan, StopAll), release)
     plan = _insert(plan, _index(plan, ReleasePod, StopAll), _placement_step(provider, lost))
     # The other pods' helpers start first, so that the new volumes avoid their machines.
-    archives = [step for step in plan.steps if step.is_a(ArchiveData) and step.node in lost]
+    archives = [step for step in plan.steps if isinstance(step.args, ArchiveData) and step.node in lost]
     # Staging would wait for the lost volumes. Without it, each restore prepares its own data.
-    dropped = [*archives, *(step for step in plan.steps if step.is_a(StageRestore))]
+    dropped = [*archives, *(step for step in plan.steps if isinstance(step.args, StageRestore))]
     others = tuple(_without_reading(step, lost) for step in plan.steps if step not in dropped)
     plan = replace(plan, steps=others, undone_before=plan.undone_before - len(dropped))
     for archive in archives:
@@ -199,21 +204,19 @@ def _release_notes(state: ClusterState, released: list[str]) -> Iterator[Note]:
 
 
 def _without_reading(step: Step, lost: list[str]) -> Step:
-    if (stop := step.args_of(StopAll)) is not None:
-        return step.with_args(
-            structs.replace(stop, fence=tuple(pod for pod in stop.fence if pod not in lost))
-        )
-    if (save := step.args_of(SaveV2Keys)) is None:
+    if isinstance(step.args, StopAll):
+        return step.with_fields(fence=tuple(pod for pod in step.args.fence if pod not in lost))
+    if not isinstance(step.args, SaveV2Keys):
         return step
-    if not (nodes := tuple(name for name in save.nodes if name not in lost)):
+    if not (nodes := tuple(name for name in step.args.nodes if name not in lost)):
         raise UsageError(
             f"{Option('lost')}: no pod is left from which the v2 keys can be read", "bring one of them back"
         )
-    return step.with_args(structs.replace(save, nodes=nodes))
+    return step.with_fields(nodes=nodes)
 
 
 def _index(plan: Plan, *kinds: type[StepArgs]) -> int:
-    return next(at for at, step in enumerate(plan.steps) if step.is_a(*kinds))
+    return next(at for at, step in enumerate(plan.steps) if isinstance(step.args, kinds))
 
 
 def _insert(plan: Plan, at: int, *steps: Step) -> Plan:
@@ -237,7 +240,7 @@ def _start_others(plan: Plan, state: ClusterState, obstacles: Mapping[str, Obsta
     if not any(node.run_state.has_ended and node.name not in obstacles for node in state.nodes):
         raise _refusal(state, obstacles)
     notes = (warning(sanitize(f"not started: {obstacle.problem}", 400)) for obstacle in obstacles.values())
-    step = replace(plan.steps[0], verify=Check.of(HasQuorum()))
+    step = replace(plan.steps[0], verify=HasQuorum())
     closing = f"Started all nodes except {name_list(obstacles)}"
     return replace(plan, steps=(step,), notes=(*notes, *plan.notes), closing=closing)
 

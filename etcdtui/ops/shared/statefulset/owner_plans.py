@@ -10,7 +10,7 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.members import PromoteMember
 from etcdtui.ops.arguments.nodes import StartAll, StartNode, StopAll, StopNode
-from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
+from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion, VersionChange
 from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.executors import only_reads
@@ -72,7 +72,7 @@ def _changes(plan: Plan, state: ClusterState, lifecycle: Pods) -> Iterator[_Chan
             )
     if any(retires_node(step) and step.node in pods for step in steps):
         yield _Change(Drift.REPLICAS, "start removed pods, which can form a second cluster")
-    if any(step.is_a(RestartWithVersion, SwitchVersion) for step in steps):
+    if any(isinstance(step.args, (RestartWithVersion, SwitchVersion)) for step in steps):
         yield _Change(Drift.SETTINGS, "bring back the old version, which may not start on the data")
     for edit in all_args(steps, Reconfigure):
         is_rollout = any(path.startswith("statefulset/") for path in edit.settings_paths)
@@ -82,10 +82,12 @@ def _changes(plan: Plan, state: ClusterState, lifecycle: Pods) -> Iterator[_Chan
 
     # No owner resets the image of a pod that is stopped in place.
     scaling = [
-        step for step in steps if step.is_a(StopNode, StartNode) and not lifecycle.in_place_notes(step.node)
+        step
+        for step in steps
+        if isinstance(step.args, (StopNode, StartNode)) and not lifecycle.in_place_notes(step.node)
     ]
     is_stop = bool(all_args(steps, StopAll) or all_args(scaling, StopNode))
-    if is_stop or scaling or any(step.is_a(StartAll) or retires_node(step) for step in steps):
+    if is_stop or scaling or any(isinstance(step.args, StartAll) or retires_node(step) for step in steps):
         yield _Change(Drift.REPLICAS, is_stop=is_stop)
 
 
@@ -118,17 +120,18 @@ def _afterwards(manager: Manager, plan: Plan, *, is_lasting: bool) -> Note:
 
 
 def _leaves_pods_stopped(plan: Plan) -> bool:
-    switches = [step for step in plan.steps if step.is_a(StopAll, StopNode, StartAll, StartNode)]
-    return bool(switches) and switches[-1].is_a(StopAll, StopNode)
+    switches = [
+        step for step in plan.steps if isinstance(step.args, (StopAll, StopNode, StartAll, StartNode))
+    ]
+    return bool(switches) and isinstance(switches[-1].args, (StopAll, StopNode))
 
 
 def _lasting_notes(plan: Plan, owner: ObjectOwner, state: ClusterState) -> tuple[Note, ...]:
     """Return the owner's `revert_warnings` if the plan changes the node count, version or files."""
     added = [name for name in started_nodes(plan.steps) if state.node(name) is None]
     removed = [step.node for step in plan.steps if retires_node(step)]
-    changes = (step.args_of(RestartWithVersion) or step.args_of(SwitchVersion) for step in plan.steps)
-    versions = [change.version for change in changes if change is not None]
-    if not (added or removed or versions or any(step.is_a(Reconfigure) for step in plan.steps)):
+    versions = [change.version for change in all_args(plan.steps, VersionChange)]
+    if not (added or removed or versions or any(isinstance(step.args, Reconfigure) for step in plan.steps)):
         return ()
     return owner.revert_warnings(added, removed, versions[-1] if versions else "")
 
