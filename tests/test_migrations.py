@@ -39,7 +39,7 @@ def imported_migrations(source: str) -> set[str]:
 
 def test_only_its_loader_imports_a_migration():
     imports = {file: imported_migrations(file.read_text(encoding="utf-8")) for file in PACKAGE.rglob("*.py")}
-    migrations = {file.stem for file in PACKAGE.rglob("*_migration.py")} - {"plan_migration"}
+    migrations = {file.stem for file in PACKAGE.rglob("*_migration.py")}
 
     assert migrations
     for migration in migrations:

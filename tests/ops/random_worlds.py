@@ -20,7 +20,8 @@ from etcdtui.model.cluster import (
     State,
 )
 from etcdtui.model.state.quorum import quorum_of
-from etcdtui.ops.engine.plan import Args, Step
+from etcdtui.ops.arguments.base import Args
+from etcdtui.ops.engine.plan import Step
 from etcdtui.providers.capabilities import NewNode
 from tests.ops.worlds import CLUSTER, NOW, ManagingProvider, shown
 
@@ -156,7 +157,7 @@ class World:
 
     def run_step(self, step: Step, rng: Random) -> None:
         """Apply the effect of a step's executor, assuming that its guards passed."""
-        args = step.args
+        args = step.args.stored()
         match step.verb:
             case "member.add":
                 if self.seat_of(args) is None:

@@ -32,6 +32,7 @@ from etcdtui.ops.engine.safety import closing
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.operation import Operation
 from tests.ops.random_worlds import GrowingProvider, Seat, World
+from tests.ops.stored_args import step_args
 
 Call = Callable[[], object]
 
@@ -241,7 +242,7 @@ class Cluster(GrowingProvider):
 
     def remove(self, number: int) -> Cluster:
         """Simulate another client removing a member."""
-        self.world.run_step(Step("member.remove", {"member": self.seat(number).id}, "", ""), Random(0))
+        self.world.run_step(Step(step_args("member.remove", member=self.seat(number).id), "", ""), Random(0))
         return self
 
     # -- Context ---------------------------------------------------------------------------
@@ -308,7 +309,7 @@ class Cluster(GrowingProvider):
     def _change(self, verb: str, node: str, more: str = "") -> str:
         text = f"{verb.removeprefix('node.')} {node}{more}"
         with self.call(verb, text):
-            self.world.run_step(Step(verb, {"node": node}, "", ""), Random(0))
+            self.world.run_step(Step(step_args(verb, node=node), "", ""), Random(0))
         return f"{text}: done"
 
     # -- etcd's keys -----------------------------------------------------------------------
@@ -423,7 +424,7 @@ class Api:
     @contextmanager
     def _change(self, verb: str, text: str, args: Mapping[str, object]) -> Iterator[None]:
         with self._call(verb, f"n{self._member}: {text}"):
-            self._cluster.world.run_step(Step(verb, args, "", ""), Random(0))
+            self._cluster.world.run_step(Step(step_args(verb, args), "", ""), Random(0))
             yield
 
     def downgrade(self, action: str, version: str, timeout: float) -> str:

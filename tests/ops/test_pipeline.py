@@ -11,6 +11,7 @@ from etcdtui.model.cluster import DataLoss
 from etcdtui.model.notes import Topic
 from etcdtui.model.settings.arguments import of_argv
 from etcdtui.model.settings.effective import resolve
+from etcdtui.ops.arguments.cluster import Wait
 from etcdtui.ops.arguments.members import DecommissionNode, PromoteMember
 from etcdtui.ops.arguments.rolling import SwitchVersion
 from etcdtui.ops.arguments.settings import Reconfigure, Restart
@@ -50,7 +51,7 @@ def safe(plan, state=UP, provider=None, **facts):
 
 
 def refusals(plan, state=UP):
-    return {verdict.check.name: verdict for verdict in review(plan, state) if not verdict.ok}
+    return {verdict.check: verdict for verdict in review(plan, state) if not verdict.ok}
 
 
 def plan_of(*steps, **fields):
@@ -97,7 +98,7 @@ def test_stored_starts_must_not_elect_a_leader_that_lacks_writes(index, is_refus
 
 @pytest.mark.parametrize(("members", "is_replaced"), [((1, 2, 3), False), ((1, 2, 9), True), ((7, 8), False)])
 def test_stored_step_leaves_a_replaced_member_alone(members, is_replaced):
-    other = replace(STOP, undo=Step("wait", {}, "other", ""))
+    other = replace(STOP, undo=Step(Wait(), "other", ""))
     steps = expect_members((other, START, STOP), members)
     rest = safe(resume.finish_plan(left("dd-", *steps), UP, "p2"))
     assert [verdict.overridable for verdict in refusals(rest).values()] == [False] * is_replaced
@@ -188,7 +189,7 @@ def test_stored_edit_does_not_overwrite_a_later_setting(flags, on_resume, on_und
 
 @pytest.mark.parametrize(("first", "topics"), [(START, [Topic.INCOMPLETE]), (STOP, [])])
 def test_last_step_reports_an_outage_only_if_the_plan_was_to_leave_the_cluster_serving(first, topics):
-    last = Step("wait", {}, "last", "")
+    last = Step(Wait(), "last", "")
     copies = CopyReader(GrowingProvider(), simple(3, down=(1, 2, 3)))
     plan = adapt_stored(plan_of(last, mode=Mode.RESUMED), left("d-", first, last), copies)
     assert [note.topic for note in plan.notes] == topics

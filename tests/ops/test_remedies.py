@@ -44,7 +44,7 @@ def test_every_offered_remedy_can_be_planned():
             plan = actions[args.action].plan(Request(state, provider, row, options(args), "plan"))
             refusals = [verdict for verdict in review(plan, state) if not verdict.ok]
             assert all(verdict.overridable for verdict in refusals), (seed, finding)
-            assert set(args.waive or ()) == {verdict.check.name for verdict in refusals}, (seed, finding)
+            assert set(args.waive or ()) == {verdict.check for verdict in refusals}, (seed, finding)
             if finding.remedy in ("remove-member", "replace-member", "promote"):
                 assert quorum_status(state).has_quorum and len(state.members) + len(state.nodes) > 2, seed
     assert offered.keys() >= {

@@ -260,7 +260,7 @@ def test_round_2_waits_until_the_api_server_trusts_the_new_ca(tmp_path, rotation
     assert not stored.resume(with_client(trusted=(old.cert + new.cert).encode()), world(3)).refusals
     (refusal,) = stored.resume(with_client(), world(3)).refusals
     assert "its --etcd-cafile cannot be read" in refusal.reason
-    assert (refusal.check.name, refusal.overridable) == ("clients-keep-access", True)
+    assert (refusal.check, refusal.overridable) == ("clients-keep-access", True)
     with pytest.raises(GuardRefused, match="its --etcd-cafile lacks the new CA"):
         stored.resume(with_client(trusted=old.cert.encode()), world(3))
 
@@ -273,7 +273,7 @@ def test_round_needs_a_waiver_for_api_servers_elsewhere(
     monkeypatch.setattr(lockout, "_read", lambda _request, _read: holds_kubernetes)
     stored = Interrupted(tmp_path, plan_of(world(3), "certs-rotate-ca", edit("n1"), RecordRound(round_, "")))
     refusals = stored.resume(control_planes().having(client=None), world(3)).refusals
-    assert [refusal.check.name for refusal in refusals] == ["clients-keep-access"] * holds_kubernetes
+    assert [refusal.check for refusal in refusals] == ["clients-keep-access"] * holds_kubernetes
 
 
 def test_round_3_waits_until_the_api_server_has_a_new_certificate(tmp_path, rotation):

@@ -8,13 +8,16 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.registry import find_action
 from etcdtui.ops.shared import saved_steps
+from tests.ops.stored_args import step_args
 from tests.ops.worlds import simple
 
 
 def plan(action, *steps):
     """Return a plan of steps such as ``node.stop n1 7``: a verb, a node and a member."""
-    words = (step.split() for step in steps)
-    made = (Step(verb, dict(zip(("node", "member"), args, strict=False)), "", "") for verb, *args in words)
+    made = []
+    for verb, *words in map(str.split, steps):
+        args = dict(zip(("node", "member"), [*words[:1], *map(int, words[1:])], strict=False))
+        made.append(Step(step_args(verb, args), "", ""))
     return Plan("1", action, "", "prod", 1, tuple(made))
 
 
@@ -62,7 +65,12 @@ def test_only_members_of_equal_rank_may_swap_their_turns(saved, new, expected):
 def test_defragmentation_keeps_the_leader_last():
     def defrag(*members):
         return Plan(
-            "1", "defrag", "", "prod", 1, tuple(Step("member.defrag", {"member": m}, "", "") for m in members)
+            "1",
+            "defrag",
+            "",
+            "prod",
+            1,
+            tuple(Step(step_args("member.defrag", member=m), "", "") for m in members),
         )
 
     assert is_accepted(defrag(3, 2, 1), defrag(2, 3, 1))

@@ -9,7 +9,7 @@ from etcdtui.ops.engine.plan import Outcome, Plan, Step
 from etcdtui.ops.engine.records.store import PlanStore, StepStatus
 from etcdtui.providers.factory import OpenedProvider
 from etcdtui.runtime.startup import prepare
-from tests.ops.stored_args import stored_args
+from tests.ops.stored_args import step_args
 from tests.ops.worlds import PlanningProvider
 
 
@@ -19,8 +19,8 @@ def test_no_node_starts_in_the_middle_of_a_restore(
 ) -> None:
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
     steps = (
-        Step(verb, stored_args(verb, node="n1"), "one", ""),
-        Step("node.start", {"node": "n1"}, "two", ""),
+        Step(step_args(verb, node="n1"), "one", ""),
+        Step(step_args("node.start", node="n1"), "two", ""),
     )
     plan = Plan("p1", "restore", "restore x.db", "lab", None, steps)
     file = PlanStore(paths.plans_dir()).begin(plan, "lab", "paper")

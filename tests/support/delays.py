@@ -9,6 +9,7 @@ from unittest import mock
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.ops.engine.action import Scope
+from tests.support.notes import note_lines
 
 OPTIONS = {
     "password": "secret",
@@ -70,7 +71,7 @@ def plans(session, node):
             row = state.find(node) if action.scope is Scope.NODE else None
             try:
                 plan = session.prepare(action.id, row, options)
-                lines = [*(f"{step.verb}: {step.title}" for step in plan.steps), *plan.consequences]
+                lines = [*(f"{step.verb}: {step.title}" for step in plan.steps), *note_lines(plan)]
             except EtcdtuiError as error:
                 lines = [f"refused: {error}"]
             # Sizes, times, free ports and new IDs differ between two plans.

@@ -17,7 +17,7 @@ def stumble_through(session: Session, plan: Plan) -> set[str]:
     """Resume the plan after each interruption. Assert that every step has acted, and return their verbs."""
     execute = execution.execute
     attempts = Counter()
-    planned = {step.title: step.verb for step in plan.steps if not step.is_a(Wait)}
+    planned = {step.title: step.verb for step in plan.steps if not isinstance(step.args, Wait)}
 
     def interrupted(step, *args):
         attempts[step.title] += 1

@@ -24,10 +24,11 @@ from etcdtui.model.cluster import (
 )
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
 from etcdtui.model.state.events import Event, Severity
-from etcdtui.ops.engine.action import Action, Field, Kind, Prompt, Request, Scope, prompts
+from etcdtui.ops.arguments.cluster import Wait
+from etcdtui.ops.engine.action import Action, Field, Kind, Prompt, Request, Scope, as_notes, prompts
 from etcdtui.ops.engine.answers import Answer, Lift, Pass, Refusal
 from etcdtui.ops.engine.consent import NO_CONSENT, Consent
-from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, Step
+from etcdtui.ops.engine.plan import Outcome, Plan, Result, Step
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.records.store import StepState, StepStatus, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan
@@ -39,6 +40,7 @@ from etcdtui.runtime.fleet import NoCluster
 from etcdtui.runtime.monitoring.history import History
 from etcdtui.runtime.session import Session
 from etcdtui.tasks import Tasks
+from tests.ops.stored_args import step_args
 from tests.support.timeouts import scaled_timeout
 
 CLUSTER = 0xCDF818194E3A8C32
@@ -177,7 +179,7 @@ SCENES: Mapping[str, Callable[[], ClusterState]] = {
 
 
 def verdict(ok: bool, reason: str, overridable: bool = False) -> Answer:
-    check = Check("scripted")
+    check = "scripted"
     return (
         Pass(reason, check=check)
         if ok
@@ -187,7 +189,7 @@ def verdict(ok: bool, reason: str, overridable: bool = False) -> Answer:
 
 def interrupted(plan_id: str, title: str, why: str) -> InterruptedPlan:
     """Return a plan whose console crashed during the second of three steps."""
-    steps = tuple(Step("node.stop", {}, command, "") for command in ("stop n2", "start n2", "check"))
+    steps = tuple(Step(step_args("node.stop"), command, "") for command in ("stop n2", "start n2", "check"))
     plan = Plan(plan_id, "restart-node", title, "demo", CLUSTER, steps)
     states = tuple(StepState(mark) for mark in (StepStatus.DONE, StepStatus.RUNNING, StepStatus.PENDING))
     owner = ProcessIdentity("host", "", 1, "")
@@ -377,15 +379,24 @@ class ScriptedSession(Session):
             raise self.refuse
         name = (row.node.name if row.node else row.name) if row else "all"
         steps = (
-            Step("node.stop", {}, f"stop etcd on {name}", f"kill -TERM {4711}"),
-            Step("wait", {}, f"wait until {name} is down", "Maintenance.Status of every other member"),
+            Step(step_args("node.stop"), f"stop etcd on {name}", f"kill -TERM {4711}"),
+            Step(Wait(), f"wait until {name} is down", "Maintenance.Status of every other member"),
         )
         consequences = (
             f"{name} leads: an election follows",
             "2 of 3 voters remain",
         )
         ids = (row.member_id,) if row and row.member_id else ()
-        return Plan("p1", action_id, f"Stop {name}", self.first.name, CLUSTER, steps, consequences, ids)
+        return Plan(
+            "p1",
+            action_id,
+            f"Stop {name}",
+            self.first.name,
+            CLUSTER,
+            steps,
+            ids,
+            notes=as_notes(consequences),
+        )
 
     def prompts(
         self, action_id: str, row: EndpointRow | None = None, typed: Mapping[str, str] | None = None

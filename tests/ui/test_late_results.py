@@ -41,7 +41,7 @@ from tests.support.timeouts import scaled_timeout
 from tests.ui.pilot import console, shows, until
 from tests.ui.scripted import NOW, ScriptedSession, healthy, interrupted, verdict
 
-PLAN = Plan("p1", "stop-node", "Stop n1", "demo", 1, (), (), ())
+PLAN = Plan("p1", "stop-node", "Stop n1", "demo", 1, ())
 FOUND = (interrupted("p1", "Restart n2", "its console ended"),)
 
 

@@ -10,16 +10,19 @@ from etcdtui.cli.output import printing
 from etcdtui.cli.output.review_output import Detail, format_review
 from etcdtui.errors import UsageError
 from etcdtui.model.notes import effect
-from etcdtui.ops.engine.answers import Check, Lift, Refusal
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.consent import Consent
 from etcdtui.ops.engine.plan import Plan, Step
+from tests.ops.stored_args import step_args
 from tests.ops.worlds import simple
 from tests.ui.scripted import on_other_hosts
 
 
 def test_d_prints_the_details_and_is_no_consent(monkeypatch, capsys):
     notes = tuple(effect(f"note {n}") for n in range(9))
-    plan = Plan("p", "test", "test", "lab", None, (Step("node.start", {}, "start", "run"),) * 30, notes=notes)
+    plan = Plan(
+        "p", "test", "test", "lab", None, (Step(step_args("node.start"), "start", "run"),) * 30, notes=notes
+    )
     brief, full = (format_review(plan, (), simple(), (), detail) for detail in (Detail.BRIEF, Detail.STEPS))
     assert [line.split(":")[0] for line in brief.splitlines()[1:4]] == ["Data loss", "Writes", "Undo"]
     assert len(brief.splitlines()) < 10
@@ -32,7 +35,7 @@ def test_d_prints_the_details_and_is_no_consent(monkeypatch, capsys):
 
 
 def test_review_names_the_member_and_quotes_calls_and_diffs():
-    step = Step("node.stop", {"node": "n2"}, "stop n2", "docker stop n2")
+    step = Step(step_args("node.stop", node="n2"), "stop n2", "docker stop n2")
     notes = (effect("edit the file of n2", lines=("+ name: n2",)),)
     plan = Plan("p", "test", "stop n2", "lab", None, (step,), notes=notes)
 
@@ -49,8 +52,8 @@ def test_review_names_the_member_and_quotes_calls_and_diffs():
 
 @pytest.mark.parametrize("detail", [Detail.BRIEF, Detail.STEPS])
 def test_only_a_check_that_is_not_waived_looks_refused(detail):
-    plan = Plan("p", "test", "test", "lab", None, (Step("node.stop", {}, "stop", "run"),))
-    verdicts = [Refusal(name, Lift.WAIVER, check=Check(name)) for name in ("one", "two")]
+    plan = Plan("p", "test", "test", "lab", None, (Step(step_args("node.stop"), "stop", "run"),))
+    verdicts = [Refusal(name, Lift.WAIVER, check=name) for name in ("one", "two")]
 
     review = format_review(plan, verdicts, simple(), (), detail, Consent(waived=frozenset({"one"})))
 
@@ -60,7 +63,7 @@ def test_only_a_check_that_is_not_waived_looks_refused(detail):
 def test_sentences_wrap_between_words_and_commands_stay_whole():
     call = "run " * 20
     notes = (effect("word " * 12),)
-    plan = Plan("p", "test", "test", "lab", None, (Step("node.stop", {}, "stop", call),), notes=notes)
+    plan = Plan("p", "test", "test", "lab", None, (Step(step_args("node.stop"), "stop", call),), notes=notes)
 
     lines = format_review(plan, (), simple(), (), Detail.STEPS, columns=40).splitlines()
 

@@ -13,6 +13,7 @@ from etcdtui.ops.engine.plan import Outcome
 from tests.labs.hosts.bare import DOMAIN, LEFT, assert_laid, bare, console, plan_for, tarball, zone
 from tests.labs.hosts.lab import Lab
 from tests.support.consoles import bring_up, cut_off, do, done, ready
+from tests.support.notes import note_lines
 
 
 @pytest.fixture
@@ -81,7 +82,7 @@ def test_members_discover_each_other_through_dns_srv(lab: Lab, tmp_path: Path, b
             session.prepare("bootstrap")
         assert lab.nodes[0].run("sh", "-c", "pidof etcd || :") == ""
         served.services["_etcd-server-ssl._tcp.kv.test"].append(("n3.kv.test", 2380))
-        messages = session.prepare("bootstrap").consequences
+        messages = note_lines(session.prepare("bootstrap"))
         assert "DNS must have: _etcd-server-ssl._tcp.kv.test. 300 IN SRV 0 0 2380 n1.kv.test." in messages
         result = bring_up(session)
         assert result.outcome is Outcome.DONE, result.message

@@ -14,6 +14,7 @@ from tests.labs.hosts.bare import LEFT, assert_laid, bare, console, plan_for, ta
 from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.machines import Machine
 from tests.support.consoles import bring_up, do, done, ready
+from tests.support.notes import note_lines
 from tests.support.waiting import wait_until
 
 ALL = {"m-n1", "m-n2", "m-n3", "m-n4"}
@@ -77,7 +78,7 @@ def end(session: Session, machines: tuple[Machine, ...]) -> None:
     plan = session.prepare("destroy", None, {"data": "delete"})
     assert any(
         "members added later are removed too, their nodes decommissioned: n4" in line
-        for line in plan.consequences
+        for line in note_lines(plan)
     )
     done(session.execute(plan, override="new"))
     assert session.interrupted() == ()

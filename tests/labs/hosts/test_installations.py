@@ -17,6 +17,7 @@ from tests.labs.hosts.base import BASE
 from tests.labs.hosts.clusters import LabCluster
 from tests.labs.hosts.opened import opened
 from tests.support.consoles import cut_off, done, prepare
+from tests.support.notes import note_lines
 from tests.support.releases import BUILT, DEBIAN
 from tests.support.tools import etcd
 from tests.support.writer import Writer
@@ -150,8 +151,8 @@ def test_plain_binary_is_replaced_while_a_second_etcd_keeps_running(hosts, tmp_p
             session, "upgrade", "", {"version": NEW, "release": tarball(tmp_path, NEW, "etcdutl").where}
         )
         (install,) = (step for step in plan.steps if step.verb == "release.install")
-        assert len(install.args["sha256"]) == 64
-        (warning,) = (line for line in plan.consequences if "same binary" in line)
+        assert len(install.args.sha256) == 64
+        (warning,) = (line for line in note_lines(plan) if "same binary" in line)
         assert warning.startswith("warning: kvstore.service on n1 uses")
         cut_off(session, plan, 5)
         assert running(session) == [DEBIAN, DEBIAN, NEW]

@@ -22,6 +22,7 @@ from tests.labs.hosts.machines import Machine
 from tests.labs.hosts.opened import Answers, opened
 from tests.labs.hosts.scenes import KINDS, NODES, colors, put
 from tests.support.consoles import bring_up, cut_off, do, done, prepare, ready
+from tests.support.notes import note_lines
 from tests.support.tools import release
 from tests.support.waiting import wait_until
 from tests.verdict.staged import dropped
@@ -264,8 +265,8 @@ def test_quorum_is_recovered_with_auth_enabled_and_a_host_powered_off(
         with closing(new_console()) as session:
             wait_until(lambda: any(n.unreachable for n in session.fresh(5).nodes), "it is off")
             plan = session.prepare("recover-quorum")
-            assert plan.consequences[0] == "warning: unreachable nodes keep their old data: n2"
-            assert "n3: /var/lib/brought/m-n3 holds no data" in plan.consequences
+            assert note_lines(plan)[0] == "warning: unreachable nodes keep their old data: n2"
+            assert "n3: /var/lib/brought/m-n3 holds no data" in note_lines(plan)
             done(session.execute(plan, override="new"))
             assert value(session) == {"blue"}
             off.power(True)
@@ -295,7 +296,7 @@ def test_start_all_skips_a_wiped_node_with_auth_enabled(
         with closing(new_console()) as session:
             plan = prepare(session, "start-all")
             assert plan.title == "start n1, n2"
-            assert "n3 holds no data" in plan.consequences[0]
+            assert "n3 holds no data" in note_lines(plan)[0]
             done(session.execute(plan))
             ready(session, 3, answering=2)
             with pytest.raises(GuardRefused, match=r"n3 has lost its data: .*, and member \w+ has run"):
@@ -345,7 +346,7 @@ def test_snapshot_is_restored_with_a_host_powered_off(
             off.power(False)
             wait_until(lambda: any(n.unreachable for n in session.fresh(5).nodes), "it is off")
             plan = prepare(session, "restore", "", {"snapshot": str(file)})
-            assert plan.consequences[0] == "warning: unreachable nodes keep their old data: n3"
+            assert note_lines(plan)[0] == "warning: unreachable nodes keep their old data: n3"
             done(session.execute(plan, override="new"))
             ready(session, 2)
             assert value(session) == {"blue"}
@@ -359,12 +360,10 @@ def test_snapshot_is_restored_with_a_host_powered_off(
                 machine.run("sh", "-c", "systemctl stop brought; rm -r /var/lib/brought/*/member")
             for step in plan.steps:
                 if step.verb == "node.restore":
-                    provider, args, machine = session.provider, step.args, hosts[step.args["node"]]
+                    provider, args, machine = session.provider, step.args, hosts[step.args.node]
                     assert isinstance(provider, SshProvider)
-                    data = provider.hosts()[args["node"]].data_dir.locate()
-                    restore = provider.data._restore(
-                        str(file), args["initial_cluster"], args["token"], args["bump"]
-                    )
+                    data = provider.hosts()[args.node].data_dir.locate()
+                    restore = provider.data._restore(str(file), args.initial_cluster, args.token, args.bump)
                     shutil.copy(file, machine.root / "root")
                     upload = data.snapshot_path(str(file))
                     machine.run("install", "-D", f"/root/{file.name}", upload)

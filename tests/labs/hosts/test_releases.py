@@ -95,7 +95,7 @@ def test_upgrade_installs_the_release_and_detects_a_pinned_binary_before_stoppin
                 if not pinned and report.phase is StepPhase.DONE:
                     step = plan.steps[report.step_index]
                     if step.verb == "node.stop":
-                        pinned.append(hosts[step.args["node"]])
+                        pinned.append(hosts[step.args.node])
                         pin(pinned[0])
 
             result = session.execute(plan, progress=watch)

@@ -42,15 +42,19 @@ def test_reviewed_commands_reach_the_hosts_and_no_others_change_them(hosts, tmp_
         for index, step in enumerate(plan.steps):
             reviewed = tuple(command.removeprefix("sudo ") for command in step.commands)
             # All hosts prepare a restore at once, so only each host's own commands have an order.
-            calls = sorted(sent[index], key=lambda call: call[0]) if step.is_a(StageRestore) else sent[index]
+            calls = (
+                sorted(sent[index], key=lambda call: call[0])
+                if isinstance(step.args, StageRestore)
+                else sent[index]
+            )
             lines = [line for _, line in calls]
             # The iterator is shared, so the commands must arrive in the reviewed order.
             arriving = iter(lines)
             has_arrived = all(any(line.endswith(own) for line in arriving) for own in reviewed)
             # The etcd of a removed member usually exits before its stop, which then sends nothing.
-            assert has_arrived or (step.is_a(StopNode) and plan.steps[index - 1].is_a(RemoveMember)), (
-                step.title
-            )
+            assert has_arrived or (
+                isinstance(step.args, StopNode) and isinstance(plan.steps[index - 1].args, RemoveMember)
+            ), step.title
             others = [line for line in lines if not line.endswith(reviewed)]
             assert not [line for line in others if CHANGES.search(line.replace(MOVE, ""))], step.title
         return plan, result

@@ -5,7 +5,6 @@ from pathlib import Path
 import pytest
 
 from etcdtui.errors import GuardRefused
-from etcdtui.ops.arguments.nodes import PodReturns
 from tests.labs.kube.support import as_somebody, console_on, documented_rules
 from tests.support.kube import Place
 from tests.support.waiting import wait_until
@@ -34,7 +33,7 @@ def test_restart_is_refused_if_the_pod_would_not_be_admitted(place: Place, tmp_p
         place.run("label", "namespace", place.name, "pod-security.kubernetes.io/enforce=restricted")
         wait_until(lambda: "violates PodSecurity" in refusal(), "Pod Security is named", 90, 0.5)
         verdicts = console.session.verdicts(console.prepare("stop-all"))
-        assert [v.overridable for v in verdicts if v.check.is_a(PodReturns)] == [True]
+        assert [v.overridable for v in verdicts if v.check == "pod-returns"] == [True]
 
     rules = [rule for role in documented_rules() for rule in role if rule["verbs"] != ["create"]]
     with console_on(

@@ -19,6 +19,7 @@ from tests.labs.kube.scenes import plan_for, session_on
 from tests.labs.kube.support import cli_on, prepared, specs
 from tests.support.consoles import bring_up, cut_off
 from tests.support.kube import Place
+from tests.support.notes import note_lines
 
 pytestmark = [pytest.mark.kube, pytest.mark.timeout(400)]
 
@@ -30,7 +31,7 @@ def kept(place: Place) -> int:
 
 
 def said_by(plan: Plan) -> list[int]:
-    return [step.args["keep"] for step in plan.steps if step.is_a(SetMinAvailable)]
+    return [step.args.keep for step in plan.steps if isinstance(step.args, SetMinAvailable)]
 
 
 def carried_out(session: Session, plan: Plan, place: Place) -> None:
@@ -56,7 +57,7 @@ def test_budget_follows_scale_up_and_foreign_budget_is_not_changed(place: Place,
         assert kept(place) == 2
         plan = prepared(session, "scale", voters=4)
         assert Plan.from_json(plan.to_json()) == plan and said_by(plan) == [3]
-        assert any("set `members: 4` in its `bootstrap`" in text for text in plan.consequences)
+        assert any("set `members: 4` in its `bootstrap`" in text for text in note_lines(plan))
         carried_out(session, plan, place)
         assert kept(place) == quorum_of(4)
         # A manually changed budget is corrected without adding or removing a node.
@@ -71,7 +72,7 @@ def test_budget_follows_scale_up_and_foreign_budget_is_not_changed(place: Place,
         place.run("label", "pdb", "etcd", "app.kubernetes.io/managed-by=Helm", "--overwrite")
         plan = prepared(session, "scale", voters=3)
         assert said_by(plan) == []
-        (remark,) = [text for text in plan.consequences if "PodDisruptionBudget" in text]
+        (remark,) = [text for text in note_lines(plan) if "PodDisruptionBudget" in text]
         assert "would keep 3 of 3 pods, and etcdtui does not manage it" in remark
         kubectl, *words = shlex.split(remark.partition(": kubectl")[2])
         place.kube.run(kubectl, *words)

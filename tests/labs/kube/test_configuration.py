@@ -7,6 +7,7 @@ import pytest
 from etcdtui.errors import GuardRefused
 from etcdtui.model.findings.rules import ranked
 from tests.labs.kube.support import console_on
+from tests.support.notes import note_lines
 from tests.support.pki import make_pki
 
 pytestmark = [pytest.mark.kube, pytest.mark.timeout(300)]
@@ -25,7 +26,7 @@ def test_restart_is_refused_while_the_config_map_has_a_fatal_setting(kube, place
         assert any(
             "server certificate of etcd-0, etcd-1" in text and "expires in 19d" in text for text in messages
         )
-        review = " ".join(session.prepare("rolling-restart").consequences)
+        review = " ".join(note_lines(session.prepare("rolling-restart")))
         assert "not checked: certificates of etcd-0, etcd-1: the TLS files of a pod are not read" in review
 
         name = session.provider.state().etcd.config_map

@@ -124,7 +124,7 @@ def test_rolling_restart_recreates_every_pod_with_the_leader_last(console: Conso
     before = {name: p["metadata"]["uid"] for name, p in three.pods().items()}
     led = leader_of(console.session)
     plan = console.prepare("rolling-restart")
-    restarts = [s.args["node"] for s in plan.steps if s.verb == "node.restart"]
+    restarts = [s.args.node for s in plan.steps if s.verb == "node.restart"]
     # There may have been an election in between.
     assert len(restarts) == 3 and restarts[-1] in (led, leader_of(console.session))
     result = console.session.execute(plan)

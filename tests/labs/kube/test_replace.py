@@ -7,6 +7,7 @@ import pytest
 from etcdtui.model.cluster import RunState
 from tests.labs.kube.support import console_on, names
 from tests.support.kube import Place, image
+from tests.support.notes import note_lines
 from tests.support.waiting import wait_until
 
 pytestmark = [
@@ -32,10 +33,10 @@ def test_member_with_lost_data_is_replaced_on_a_new_pvc(place: Place, tmp_path: 
 
         wait_until(broken, "it fails", 90, 0.3)
         plan = console.prepare("replace-member", "etcd-1")
-        assert any("will be deleted" in sentence for sentence in plan.consequences)
+        assert any("will be deleted" in sentence for sentence in note_lines(plan))
         (shown,) = (" ".join((s.call, *s.commands)) for s in plan.steps if s.verb == "node.empty")
         assert "DELETE" in shown and "persistentvolumeclaims/data-etcd-1" in shown
-        assert [step.args["halt"] for step in plan.steps if step.verb == "member.remove"] == [True]
+        assert [step.args.halt for step in plan.steps if step.verb == "member.remove"] == [True]
         result = console.session.execute(plan)
         assert result.outcome.value == "done", result.message
         assert names(place) == ["etcd-0", "etcd-1", "etcd-2"] and len(place.ready()) >= 2

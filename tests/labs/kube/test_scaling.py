@@ -29,7 +29,7 @@ def test_scale_up_uses_learners_and_scale_down_can_remove_the_leader(place: Plac
     with console_on(place, tmp_path, kubeconfig=rights) as console:
         console.ready(1)
         plan = console.prepare("scale", voters=3)
-        assert [s.args["learner"] for s in plan.steps if s.verb == "member.add"] == [True, True]
+        assert [s.args.learner for s in plan.steps if s.verb == "member.add"] == [True, True]
         console.do("scale", voters=3)
         assert names(place) == ["etcd-0", "etcd-1", "etcd-2"]
         console.ready(3)
@@ -53,7 +53,7 @@ def test_scale_up_uses_learners_and_scale_down_can_remove_the_leader(place: Plac
         assert names(place) == ["etcd-0", "etcd-1"]
         assert pvcs(place) == ["data-etcd-0", "data-etcd-1", "data-etcd-2"]
         last = console.prepare("scale", voters=1, delete_data=True).steps[-1]
-        assert last.verb == "node.discard" and last.args == {"node": "etcd-1"}
+        assert last.verb == "node.discard" and last.args.stored() == {"node": "etcd-1"}
 
 
 @pytest.mark.long

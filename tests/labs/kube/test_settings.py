@@ -9,6 +9,7 @@ from etcdtui.runtime.member_config import settings_report
 from tests.labs.kube.support import console_on
 from tests.support.consoles import done
 from tests.support.kube import image
+from tests.support.notes import note_lines
 from tests.support.tools import release
 from tests.support.writer import Writer
 
@@ -60,7 +61,7 @@ def test_settings_are_changed_pod_by_pod(place, tmp_path, source, version):
         reach = session.provider.dial
         with Writer(console.endpoints(), current=console.endpoints, reach=reach, pause=0.1) as writer:
             plan = console.prepare("settings-set", settings="quota-backend-bytes=3GiB election-timeout=1500")
-            print("\n".join(plan.consequences))
+            print("\n".join(note_lines(plan)))
             done(session.execute(plan))
             if source == "flags":
                 before = place.get("statefulset", "etcd")["spec"]["template"]
@@ -90,7 +91,7 @@ def test_etcd_in_the_pod_judges_a_change(place, tmp_path, source, has_shell):
     with console_on(place, tmp_path) as console:
         console.ready(3)
         assert "allow a restart" in " ".join(
-            console.prepare("settings-set", settings="max-wals=6").consequences
+            note_lines(console.prepare("settings-set", settings="max-wals=6"))
         )
         with pytest.raises(UsageError, match=r"etcd rejects.*Nope"):
             console.prepare("settings-set", settings="feature-gates=Nope=true")

@@ -36,7 +36,7 @@ def test_upgrade_replaces_pods_in_order_and_a_missing_image_can_be_undone(
     with console_on(place, tmp_path) as console:
         console.ready(3)
         led, plan = leader_of(console.session), console.prepare("upgrade", version=NEWER)
-        order = [s.args["node"] for s in plan.steps if s.verb == "node.renew"]
+        order = [s.args.node for s in plan.steps if s.verb == "node.renew"]
         assert len(order) == 3 and order[-1] in (led, leader_of(console.session))
         result = console.session.execute(plan)
         assert result.outcome is Outcome.DONE, result.message
@@ -71,7 +71,7 @@ def test_bootstrapped_cluster_is_restarted_and_upgraded_pod_by_pod(place: Place,
             before = {name: pod["metadata"]["uid"] for name, pod in place.pods().items()}
             session.fresh(5)
             led, steps = leader_of(session), prepared(session, action, **options)
-            order = [s.args["node"] for s in steps.steps if s.verb == verb]
+            order = [s.args.node for s in steps.steps if s.verb == verb]
             assert len(order) == 3 and order[-1] in (led, leader_of(session))
             result = session.execute(steps)
             assert result.outcome is Outcome.DONE, result.message

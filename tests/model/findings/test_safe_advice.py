@@ -21,7 +21,6 @@ from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.model.observed.mounts import MissingMount, NodeStorage
 from etcdtui.model.unknown import ABSENT
 from etcdtui.ops.engine.answers import Lift, Refusal
-from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.runtime.diagnosis import remedies
 from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
@@ -131,7 +130,7 @@ def test_restore_is_withheld_while_a_host_was_not_reached():
 
 
 def test_manual_fix_does_not_bypass_a_guard_that_protects_data(monkeypatch):
-    refusal = Refusal("n3 has newer data", Lift.WAIVER, check=Check("writes-kept"))
+    refusal = Refusal("n3 has newer data", Lift.WAIVER, check="writes-kept")
     monkeypatch.setattr(remedies, "current_answers", lambda *_: (refusal,))
     state = failed("walpb: crc mismatch")
     first = ranked(RemedyPlanner(state, GrowingProvider(), Snapshots()).choose_all(findings(state)))[0]

@@ -8,7 +8,7 @@ from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.store import StepState, StepStatus, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan
 from tests.model.state.states import seen
-from tests.ops.stored_args import stored_args
+from tests.ops.stored_args import step_args
 from tests.ops.worlds import CLUSTER
 
 ENDED = replace(store.current(), started="0")
@@ -19,7 +19,7 @@ def node(verb: str, number: int = 3, **more: Any) -> Step:
     """Return a node step whose title and call are both "VERB nNUMBER"."""
     name = f"{verb} n{number}"
     fields = {key: more.pop(key) for key in ("undo", "verify", "guards", "final", "again") if key in more}
-    return Step(f"node.{verb}", stored_args(f"node.{verb}", node=f"n{number}", **more), name, name, **fields)
+    return Step(step_args(f"node.{verb}", node=f"n{number}", **more), name, name, **fields)
 
 
 def left(marks: str, *steps: Step, before: tuple[Step, ...] = (), **fields: Any) -> InterruptedPlan:

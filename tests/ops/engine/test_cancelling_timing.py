@@ -14,6 +14,7 @@ from etcdtui.ops.registry import ACTIONS
 from tests.ops.random_worlds import Seat, World
 from tests.ops.reviews import run
 from tests.ops.scripted import Clock, Cluster, Signal, clock
+from tests.ops.stored_args import step_args
 
 __all__ = ["clock"]
 
@@ -78,7 +79,9 @@ and the nodes that would otherwise stay down.
 def test_cancelled_plan_continues_to_the_next_safe_step(what: str) -> None:
     text, ends, down = ENDS[what]
     verbs = [step.split(" ") for step in text.split(", ")]
-    steps = tuple(Step(verb, {"node": node[0]} if node else {}, verb, verb) for verb, *node in verbs)
+    steps = tuple(
+        Step(step_args(verb, {"node": node[0]} if node else {}), verb, verb) for verb, *node in verbs
+    )
     plan = Plan("p", what, what, "demo", None, steps)
     decisions = [end_if_cancelled(plan, begun, {"idle"}) for begun in range(len(steps) + 1)]
     assert [end.steps for end in decisions] == ends
@@ -108,12 +111,12 @@ def test_rebuild_goes_back_until_data_is_started_or_given_up(text, back, too_lat
     [("node.start wait", True), ("wait", True), ("node.start", False), ("node.stop node.start wait", False)],
 )
 def test_wait_is_cancelled_immediately_only_if_no_node_was_stopped(verbs: str, ends: bool) -> None:
-    steps = tuple(Step(verb, {"node": "n1"}, verb, "") for verb in verbs.split())
+    steps = tuple(Step(step_args(verb, node="n1"), verb, "") for verb in verbs.split())
     assert can_end_wait(Plan("p", "test", "test", "lab", 1, steps), len(steps) - 1) is ends
 
 
 def on(verb: str, node: str = "") -> Step:
-    return Step(verb, {"node": node} if node else {}, verb, verb)
+    return Step(step_args(verb, {"node": node} if node else {}), verb, verb)
 
 
 @pytest.mark.parametrize(

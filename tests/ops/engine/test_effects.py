@@ -23,14 +23,14 @@ from etcdtui.ops.arguments.nodes import KillNode, MemberDown, NodeRunState, Rest
 from etcdtui.ops.arguments.rolling import LeaderMoved, MoveLeader, Restarted, RestartWithVersion
 from etcdtui.ops.engine import resume
 from etcdtui.ops.engine.effects import has_taken_effect
-from etcdtui.ops.engine.plan import Check, Step
+from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.registry import ACTIONS
 from tests.model.state.states import seen
 from tests.ops.actions.members.planning import with_node, world
 from tests.ops.engine.interrupted import DOWN, UP, left, node
 from tests.ops.random_worlds import peer
-from tests.ops.stored_args import stored_args
+from tests.ops.stored_args import step_args
 
 assert ACTIONS, "they bring the verbs and the verifications"
 
@@ -62,7 +62,7 @@ WITH_EFFECT = {args.verb for args, *_ in EFFECTS} | STATES_OF_ETCD
 
 
 def any_step(verb, **fields):
-    return Step(verb, stored_args(verb, restart="none"), verb, verb, **fields)
+    return Step(step_args(verb, restart="none"), verb, verb, **fields)
 
 
 @pytest.mark.parametrize(("args", "verify", "before", "after"), EFFECTS, ids=lambda v: getattr(v, "verb", ""))
@@ -73,7 +73,7 @@ def test_step_counts_as_done_only_with_its_effect(args, verify, before, after):
 
 @pytest.mark.parametrize("verb", sorted(VERBS.keys() - WITH_EFFECT))
 def test_any_other_step_is_repeated_although_its_verification_passes(verb):
-    step = any_step(verb, verify=Check.of(HasQuorum()))
+    step = any_step(verb, verify=HasQuorum())
     assert run_check(step.verify, UP).done
     assert not VERBS[verb].traits & Trait.SHOWS_EFFECT, "add the verb to EFFECTS"
     assert not has_taken_effect(step, UP)

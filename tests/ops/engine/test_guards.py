@@ -11,11 +11,12 @@ from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterState, Member, Node, RunState, State
 from etcdtui.ops.engine.action import Action, Request, Scope
 from etcdtui.ops.engine.answers import Answer
-from etcdtui.ops.engine.plan import Check, Plan
+from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.engine.safety.transition import is_in_transition
 from etcdtui.ops.registry import ACTIONS
 from tests.model import build
 from tests.ops.reviews import evaluate, review
+from tests.ops.stored_args import check_args
 from tests.ops.worlds import (
     NOW,
     PlanningProvider,
@@ -35,7 +36,7 @@ BY_ID = {a.id: a for a in ACTIONS}
 
 def stopping(state: ClusterState, *numbers: int) -> Answer:
     args = {"members": list(numbers), "nodes": [f"n{n}" for n in numbers], "doing": "stopping"}
-    return evaluate(Check("quorum-after-loss", args), state)
+    return evaluate(check_args("quorum-after-loss", args), state)
 
 
 def make(action: str, state: ClusterState, node_name: str = "") -> Plan:
@@ -61,7 +62,7 @@ def test_no_accepted_plan_breaks_quorum(world: World, action: Action, data: st.D
         assume(False)
     assert Plan.from_json(json.loads(json.dumps(plan.to_json()))) == plan
     accepted = all(answer.ok for answer in review(plan, world.state))
-    lost = {int(step.args["node"][1:]) for step in plan.steps if step.verb in ("node.stop", "node.kill")}
+    lost = {int(step.args.node[1:]) for step in plan.steps if step.verb in ("node.stop", "node.kill")}
     if accepted and len(world.voting) >= world.quorum:
         assert len(world.voting - lost) >= world.quorum
 
@@ -220,15 +221,15 @@ def test_running_node_with_unknown_member_may_be_a_voter() -> None:
     stranger = replace(node(9), peer_urls=(), client_urls=(), member_name="?")
     listed = tuple(member(n) for n in (1, 2, 3))
     state = picture(listed, (node(1), node(2), stranger), {url(n): answer(n) for n in (1, 2, 3)})
-    assert not evaluate(Check("quorum-after-loss", {"members": [], "nodes": ["n9"]}), state).ok
+    assert not evaluate(check_args("quorum-after-loss", members=[], nodes=["n9"]), state).ok
     complete = picture(listed, (node(1), node(2), node(3), stranger), {url(n): answer(n) for n in (1, 2, 3)})
-    assert evaluate(Check("quorum-after-loss", {"members": [], "nodes": ["n9"]}), complete).ok
+    assert evaluate(check_args("quorum-after-loss", members=[], nodes=["n9"]), complete).ok
 
 
 def test_quorum_guard_finds_a_node_that_was_renamed_after_planning() -> None:
     nodes = (replace(node(1), alias="seed"), node(2))
     state = picture((member(1), member(2)), nodes, {url(n): answer(n) for n in (1, 2)})
-    assert not evaluate(Check("quorum-after-loss", {"nodes": ["seed"]}), state).ok
+    assert not evaluate(check_args("quorum-after-loss", nodes=["seed"]), state).ok
 
 
 # -- other guards --------------------------------------------------------------------------
@@ -238,11 +239,11 @@ def test_plan_is_bound_to_its_cluster_and_members() -> None:
     plan = make("stop-node", simple(3), "n2")
     assert all(v.ok for v in review(plan, simple(3)))
     foreign = picture((member(2),), (), {url(2): answer(2, 2, cluster=0xF0)})
-    other = next(v for v in review(plan, foreign) if v.check.name == "same-cluster")
+    other = next(v for v in review(plan, foreign) if v.check == "same-cluster")
     assert (other.ok, other.overridable) == (False, False)
     assert "c1" in other.reason and "f0" in other.reason
     gone = picture((member(1), member(3)), (node(2),), {url(n): answer(n) for n in (1, 3)})
-    verdict = next(v for v in review(plan, gone) if v.check.name == "member-present")
+    verdict = next(v for v in review(plan, gone) if v.check == "member-present")
     assert (verdict.ok, verdict.overridable) == (False, False)
 
 
@@ -261,19 +262,19 @@ def test_plan_is_bound_to_its_cluster_and_members() -> None:
 )
 def test_node_guards(name: str, state: RunState, ok: bool) -> None:
     snapshot = picture((member(1),), (node(1, state),), {})
-    assert evaluate(Check(name, {"node": "n1"}), snapshot).ok is ok
-    assert not evaluate(Check(name, {"node": "n7"}), snapshot).ok
+    assert evaluate(check_args(name, node="n1"), snapshot).ok is ok
+    assert not evaluate(check_args(name, node="n7"), snapshot).ok
 
 
 def test_node_listing_error_is_quoted_and_sanitized() -> None:
     state = ClusterState("lab", provider_error="no route\x1b[0m to host")
-    verdict = evaluate(Check("node-running", {"node": "n1"}), state)
+    verdict = evaluate(check_args("node-running", node="n1"), state)
     assert "no route" in verdict.reason
     assert "\x1b" not in verdict.reason
 
 
 def test_unknown_guard_refuses() -> None:
-    assert not evaluate(Check("no-such-guard"), simple(3)).ok
+    assert not evaluate(check_args("no-such-guard"), simple(3)).ok
 
 
 def test_member_name_is_sanitized_in_the_reason() -> None:
@@ -315,7 +316,7 @@ def test_teardown_names_the_members_it_would_leave_behind() -> None:
 
     def said(args: dict[str, list[str]], nodes: list[Node]) -> tuple[bool, bool, str]:
         shot = build.snapshot([build.up(number) for number in (1, 2, 3)], three, nodes)
-        verdict = evaluate(Check("no-other-cluster", args), shot)
+        verdict = evaluate(check_args("no-other-cluster", args), shot)
         return verdict.ok, verdict.overridable, verdict.reason
 
     foreign = "another cluster is already running there, with unknown members {}"
@@ -366,6 +367,6 @@ def test_bootstrap_is_not_undone_if_its_cluster_may_be_serving(
         {url(n): silent(s) if s else answer(n, leader) for n, s in enumerate(states, 1)},
         known=listed,
     )
-    verdict = evaluate(Check("serves-nobody"), state)
+    verdict = evaluate(check_args("serves-nobody"), state)
     assert verdict.ok is ok, verdict.reason
     assert ok or verdict.overridable

@@ -52,7 +52,7 @@ def test_harm_that_a_slow_check_has_just_found_still_refuses_the_start():
     table = [Precondition("other-name", (), lambda _: [OPEN], is_slow=lambda _: True)]
     plan = review(table, facts())
     (refusal,) = RunningChecks(table, facts, time.monotonic()).ask_nodes(plan, 0, UP).refusals
-    assert refusal.check.name == Risk.OPEN_ACCESS
+    assert refusal.check == Risk.OPEN_ACCESS
 
 
 def test_inconvenience_refuses_nothing():

@@ -15,14 +15,15 @@ from etcdtui.ops.arguments.recovery import UnarchiveData
 from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.assurances import Assurance, Stake
 from etcdtui.ops.engine.impact import impact, promises_no_loss
-from etcdtui.ops.engine.plan import Check, Plan, Step
+from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.review import summary
+from tests.ops.stored_args import step_args
 from tests.ops.worlds import member, simple
 
 
 def step(kind, number=0, **args):
     target = {"node": f"n{number}", "member": member(number).id, "peer_urls": []} if number else {}
-    return Step(kind.verb, target | args, kind.verb, "")
+    return Step(step_args(kind.verb, target | args), kind.verb, "")
 
 
 def plan(*steps, notes=()):
@@ -128,7 +129,7 @@ def test_no_loss_is_promised_only_with_an_assurance_for_each_stake(state, steps,
 
 def test_nothing_is_promised_after_a_poll_has_timed_out():
     reviewed = replace(plan(*restarts(2)), assurances=(stays(2),))
-    assert not promises_no_loss(reviewed, [Refusal("timed out", check=Check(Settled.check))], simple())
+    assert not promises_no_loss(reviewed, [Refusal("timed out", check=Settled.name)], simple())
 
 
 def test_stored_plan_has_no_assurances():
@@ -138,7 +139,7 @@ def test_stored_plan_has_no_assurances():
 
 
 def test_plan_that_is_refused_for_data_never_promises_no_loss():
-    refusal = Refusal("n2 has the only copy", Lift.DATA_LOSS, check=Check("only-copy"))
+    refusal = Refusal("n2 has the only copy", Lift.DATA_LOSS, check="only-copy")
     first, second, *_ = summary(
         replace(plan(*restarts(2)), assurances=(stays(2),)), [refusal], state=simple()
     )

@@ -6,11 +6,12 @@ import pytest
 
 from etcdtui.errors import Unreachable
 from etcdtui.model.cluster import DataLoss
+from etcdtui.model.location import Location
 from etcdtui.ops.arguments.cluster import OnlyCopy, Settled
 from etcdtui.ops.arguments.recovery import NewClusterHealthy, QuorumLost
 from etcdtui.ops.engine.answers import Pass, Refusal
 from etcdtui.ops.engine.consent import Consent
-from etcdtui.ops.engine.plan import Check, Mode, Outcome, Plan, Step
+from etcdtui.ops.engine.plan import Mode, Outcome, Plan, Step
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.resume import can_undo, finish_plan, interrupted_plans
 from etcdtui.ops.shared.checks import only_copy
@@ -20,7 +21,7 @@ from tests.ops.engine.interrupted import DOWN, START, STOP, UP, left
 from tests.ops.engine.timing import planned
 from tests.ops.reviews import evaluate, review, run
 from tests.ops.scripted import clock, cluster
-from tests.ops.stored_args import stored_args
+from tests.ops.stored_args import step_args
 from tests.ops.worlds import CLUSTER
 
 __all__ = ["clock", "cluster"]
@@ -30,14 +31,14 @@ ON_N1 = NO_COPY._replace(keeper="n1")
 
 
 def step(verb, **args):
-    return Step(verb, stored_args(verb, **args), verb, verb)
+    return Step(step_args(verb, **args), verb, verb)
 
 
 SAVE, COPY_N1, COPY_N2 = step("backup.save"), step("data.copy", node="n1"), step("data.copy", node="n2")
 
 
 def only_copy_answers(plan, state):
-    return [answer for answer in review(plan, state) if answer.check.is_a(OnlyCopy)]
+    return [answer for answer in review(plan, state) if answer.check == OnlyCopy.name]
 
 
 @pytest.mark.parametrize(
@@ -73,11 +74,11 @@ def test_loss_that_appears_during_a_plan_stops_it_before_a_step_that_may_restart
     assert not cluster.fresh().node("n3").run_state.has_ended
 
 
-@pytest.mark.parametrize("own_guards", [(), (Check.of(Settled()),)])
+@pytest.mark.parametrize("own_guards", [(), (Settled(),)])
 def test_plan_checks_once_that_no_result_is_overdue(own_guards):
     plan = Plan("p", "stop-node", "stop", "lab", CLUSTER, (replace(STOP, guards=own_guards), START))
     answers = review(plan, replace(UP, timed_out=("the member list",)))
-    assert sum(answer.check.is_a(Settled) for answer in answers) == 1
+    assert sum(answer.check == Settled.name for answer in answers) == 1
 
 
 def test_step_is_not_done_while_the_cluster_cannot_be_read(cluster):
@@ -90,7 +91,7 @@ def test_plan_can_be_undone_only_after_a_step():
     assert not can_undo(left("--", STOP, START), UP)
 
 
-FOUNDED = replace(START, verify=Check.of(NewClusterHealthy(7, 3)))
+FOUNDED = replace(START, verify=NewClusterHealthy(7, 3))
 
 
 @pytest.mark.parametrize(
@@ -99,8 +100,8 @@ FOUNDED = replace(START, verify=Check.of(NewClusterHealthy(7, 3)))
         ("ddd", "a", {}, False),
         ("ddf", "a", {}, False),
         ("df-", "a", {}, True),
-        ("ddd", "a", {"place": "b"}, True),
-        ("ddd", "a", {"place": ""}, False),
+        ("ddd", "a", {"location": Location(uid="b")}, True),
+        ("ddd", "a", {"location": Location()}, False),
         ("ddd", "", {}, False),
         ("ddd", "a", {"founds": None}, True),
         ("ddd", "a", {"founds": CLUSTER}, True),
@@ -110,10 +111,12 @@ FOUNDED = replace(START, verify=Check.of(NewClusterHealthy(7, 3)))
 def test_interrupted_plan_is_dropped_once_its_cluster_has_been_rebuilt(
     tmp_path, marks, place, later, is_kept
 ):
-    store, old = PlanStore(tmp_path), left("d-", STOP, START, place=place).entry
+    store, old = PlanStore(tmp_path), left("d-", STOP, START, location=Location(uid=place)).entry
     store.write(replace(old, saved="2026-01-01T00:00:00Z"))
     entry = left(marks, STOP, FOUNDED, START).entry
-    plan = replace(entry.plan, **{"id": "p2", "action": "restore", "founds": 7, "place": "a"} | later)
+    plan = replace(
+        entry.plan, **{"id": "p2", "action": "restore", "founds": 7, "location": Location(uid="a")} | later
+    )
     store.write(replace(entry, plan=plan, saved="2026-01-02T00:00:00Z"))
     store.retire("p2")
     assert len(interrupted_plans(store, replace(UP, name="lab"))) == is_kept
@@ -160,7 +163,7 @@ def test_rebuild_is_not_checked_for_the_loss_that_it_repairs(action, is_checked)
 
 
 def test_accepting_a_loss_of_data_overrides_no_other_guard():
-    refusal = Refusal("no", check=Check("any"))
+    refusal = Refusal("no", check="any")
     assert not Consent("lab", accept_data_loss=True).allows(refusal)
     assert Consent().allows(Pass())
 

@@ -9,9 +9,10 @@ import pytest
 
 from etcdtui.config.profiles import ChangeLock
 from etcdtui.errors import DeadlineExceeded, NodeError, NodesLocked
+from etcdtui.ops.arguments.cluster import Wait
 from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.consent import Consent
-from etcdtui.ops.engine.executors import Lock, executor
+from etcdtui.ops.engine.executors import Lock
 from etcdtui.ops.engine.lock import UNPROTECTED, LockOwner, check_lock, find, held
 from etcdtui.ops.engine.plan import Outcome, Step
 from etcdtui.ops.engine.records import store
@@ -21,6 +22,7 @@ from tests.ops.engine.timing import taken as takes_the_key
 from tests.ops.random_worlds import Seat, World
 from tests.ops.reviews import run
 from tests.ops.scripted import TTL, Clock, Cluster, clock
+from tests.ops.stored_args import step_args
 from tests.support.fake import ITSELF
 
 __all__ = ["clock"]
@@ -202,10 +204,10 @@ def test_plan_fails_if_the_node_lock_is_taken_over(nodes: Nodes) -> None:
 @pytest.mark.parametrize(
     ("verb", "declared", "locks"),
     [
-        ("node.look", (Lock.NONE,), (False, False)),
-        ("node.label", (Lock.CLUSTER,), (True, False)),
-        ("note.write", (Lock.NODES,), (True, True)),
-        ("note.write", (), (True, True)),
+        ("hash.compare", Lock.NONE, (False, False)),
+        ("write.prove", Lock.CLUSTER, (True, False)),
+        ("certs.restart-neighbor", Lock.NODES, (True, True)),
+        ("note.write", Lock.NODES, (True, True)),
     ],
 )
 def test_plan_holds_the_locks_that_its_executors_declare(nodes: Nodes, verb, declared, locks) -> None:
@@ -215,9 +217,9 @@ def test_plan_holds_the_locks_that_its_executors_declare(nodes: Nodes, verb, dec
         seen.append((find(context, LOCK.key)[0] is not None, nodes.holder == "us"))
         return ""
 
-    steps = (Step("wait", {}, "wait", ""), Step(verb, {}, "step", ""))
-    with patch.dict(executors.EXECUTORS), patch.dict(executors._LOCKS):
-        executor(verb, *declared)(record)
+    steps = (Step(Wait(), "wait", ""), Step(step_args(verb), "step", ""))
+    assert steps[1].args.lock is declared
+    with patch.dict(executors.EXECUTORS, {verb: record}):
         run(replace(planned(nodes, "restart-node"), steps=steps), nodes, lock=LOCK)
     assert seen == [locks]
 
@@ -240,7 +242,7 @@ def test_key_from_before_an_outage_is_taken_over_only_by_the_holder_of_the_nodes
 
 
 def test_plan_that_needs_no_node_locks_them_without_a_quorum(nodes: Nodes) -> None:
-    plan = replace(planned(nodes), steps=(Step("wait", {}, "wait", "wait"),))
+    plan = replace(planned(nodes), steps=(Step(Wait(), "wait", "wait"),))
     with held(LOCK, plan, without_quorum(nodes), print):
         assert (nodes.holder, nodes.count("get")) == ("us", 0)
 

@@ -18,7 +18,7 @@ from tests.ops.worlds import PlanningProvider, simple
 
 def planned(action, state):
     plan = action.plan(Request(state, PlanningProvider(), state.rows[0]))
-    (loss,) = filter(None, (check.args_of(QuorumAfterLoss) for check in plan.steps[0].guards))
+    (loss,) = (check for check in plan.steps[0].guards if isinstance(check, QuorumAfterLoss))
     return plan, quorum_after_loss(loss, state)
 
 

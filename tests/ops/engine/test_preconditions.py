@@ -2,19 +2,16 @@
 
 import json
 import time
-from dataclasses import replace
-from unittest import mock
 
 import pytest
 
 from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.unknown import Unknown
-from etcdtui.ops.arguments.base import VERBS, Trait
+from etcdtui.ops.arguments.base import VERBS, Trait, UnknownCheck
 from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.answers import Lift, Pass, Refusal
-from etcdtui.ops.engine.guards import GUARDS, guard
-from etcdtui.ops.engine.plan import Check, Plan
+from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.preconditions import (
     REUSE_PERIOD,
     Precondition,
@@ -29,6 +26,7 @@ from etcdtui.ops.preconditions import DELETE_VOLUMES, TAKE_DATA_OUT_OF_SERVICE
 from tests.ops.engine.interrupted import DOWN, UP, left, node
 from tests.ops.reviews import evaluate, facts_of
 from tests.ops.worlds import PlanningProvider
+from tests.support.notes import note_lines
 
 PLAN = left("----", node("stop", 1), node("start", 1), node("stop", 2), node("start", 2)).entry.plan
 
@@ -61,7 +59,7 @@ def test_all_steps_are_checked_first_and_each_again_later(repeat, asked):
 
 def test_optional_fact_that_can_never_be_read_is_a_warning():
     plan = review([Precondition("test", (), lambda _: [optional(Unknown("the disk of n1"))])], facts())
-    assert (plan.consequences, plan.refusals) == (("warning: not checked: the disk of n1",), ())
+    assert (note_lines(plan), plan.refusals) == (("warning: not checked: the disk of n1",), ())
 
 
 @pytest.mark.parametrize(("answer", "has_failed"), [(required, False), (required, True), (optional, True)])
@@ -115,17 +113,19 @@ def test_refusal_is_stored_in_the_released_form():
     assert Plan.from_json(stored) == plan
 
 
-def test_guard_decorator_adds_a_precondition_that_a_step_can_list():
-    check = Check("is-named", {"name": "lab"})
-    assert "unknown safety check" in evaluate(check, UP).reason
-    with mock.patch.dict(GUARDS):
-        guard("is-named")(
-            lambda args, state: (
-                Pass("the name") if state.name == args["name"] else Refusal("the name", Lift.WAIVER)
-            )
-        )
-        assert evaluate(check, replace(UP, name="lab")).ok
-        assert evaluate(check, replace(UP, name="other")) == Refusal("the name", Lift.WAIVER, check=check)
+def test_check_of_another_version_refuses():
+    assert "unknown safety check" in evaluate(UnknownCheck("is-named"), UP).reason
+
+
+def test_step_and_check_of_another_version_are_stored_again_unchanged():
+    check = {"name": "is-named", "args": {"name": "lab"}}
+    stored = node("stop").to_json() | {
+        "verb": "note.write",
+        "args": {"text": "hi"},
+        "guards": [check],
+        "verify": check,
+    }
+    assert Step.from_json(stored).to_json() == stored
 
 
 def test_each_step_that_drops_the_data_of_a_node_is_compared():

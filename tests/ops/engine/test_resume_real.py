@@ -14,13 +14,16 @@ import pytest
 
 from etcdtui.errors import GuardRefused, PlanStale
 from etcdtui.model.cluster import RunState
+from etcdtui.ops.arguments.recovery import ForceNewCluster
 from etcdtui.ops.engine.node_data import foreign_data
 from etcdtui.ops.engine.plan import Outcome, Step
 from etcdtui.runtime.session import Session
 from tests.ops.actions.maintenance.filling import fill
+from tests.ops.stored_args import step_args
 from tests.providers.local.support import node
 from tests.support.consoles import cluster, console, cut_off, do, done, members, prepare, ready
 from tests.support.etcd import etcdctl
+from tests.support.notes import note_lines
 from tests.support.waiting import wait_until
 
 
@@ -168,7 +171,7 @@ def test_undo_of_a_stale_restore_does_not_touch_a_later_restore(tmp_path: Path) 
             assert refused.outcome is Outcome.REFUSED
             assert "n1 now holds the data of another cluster" in refused.message
             # An old plan must not decommission the node either, because it holds another member's data.
-            step = Step("node.retire", {"node": "n1", "member": 1}, "decommission n1", "")
+            step = Step(step_args("node.retire", node="n1", member=1), "decommission n1", "")
             assert "n1 now holds the data of member" in foreign_data(provider, plan, step, session.state())
             done(do(session, "start-node", "n1"))
             assert etcdctl([node(provider, "n1").client_urls[0]], "get", "later").split() == ["later", "x"]
@@ -187,8 +190,8 @@ def test_resumed_restore_is_replanned_if_the_old_cluster_is_serving(tmp_path: Pa
         (left,) = session.interrupted()
         # The review shows the data loss as of now.
         now = max(status.revision for status in session.state().answers)
-        assert any(f"the cluster is at {now}" in text for text in session.resume(left).consequences)
-        assert not any(f"the cluster is at {now}" in text for text in plan.consequences)
+        assert any(f"the cluster is at {now}" in text for text in note_lines(session.resume(left)))
+        assert not any(f"the cluster is at {now}" in text for text in note_lines(plan))
 
 
 @pytest.mark.timeout(120)
@@ -202,7 +205,7 @@ def test_stale_recovery_does_not_roll_back_a_serving_cluster(tmp_path: Path) -> 
         verbs = [step.verb for step in plan.steps]
         # Earlier etcdtui versions left the others alone, and forced the new cluster in the start.
         stop, archive, copy, start = (step for step in plan.steps if step.node == "n1")
-        plan = replace(plan, steps=(stop, archive, copy, replace(start, verb="node.force-new")))
+        plan = replace(plan, steps=(stop, archive, copy, replace(start, args=ForceNewCluster(start.node))))
         cut_off(session, plan, 3, override="demo")
         (left,) = session.interrupted()
         # They copied the data back unchanged.

@@ -10,8 +10,12 @@ from etcdtui.errors import StoreError, UsageError
 from etcdtui.model.cluster import ClusterState, Member, Node, RunState
 from etcdtui.model.location import Location
 from etcdtui.model.notes import archived, task
+from etcdtui.ops.arguments.base import CheckArgs
+from etcdtui.ops.arguments.cluster import Wait
+from etcdtui.ops.arguments.nodes import StartNode
+from etcdtui.ops.arguments.recovery import ArchiveData
 from etcdtui.ops.engine import resume
-from etcdtui.ops.engine.plan import Check, Mode, Outcome, Step
+from etcdtui.ops.engine.plan import Mode, Outcome, Step
 from etcdtui.ops.engine.records.store import PlanStore, StepStatus
 from etcdtui.ops.engine.resume import InterruptedPlan, interrupted_plans
 from etcdtui.ops.engine.verifications import run_check
@@ -22,21 +26,16 @@ from tests.model.state.states import seen
 from tests.ops.actions.members.planning import with_node
 from tests.ops.engine.interrupted import DOWN, START, STOP, UP, left, node
 from tests.ops.random_worlds import peer
-from tests.ops.stored_args import stored_args
+from tests.ops.stored_args import check_args, step_args
 from tests.ops.worlds import CLUSTER, PlanningProvider
+from tests.support.notes import note_lines
 
 assert ACTIONS, "they bring the verifications that steps name"
 
 
 def member(verb: str, number: int, known: bool = True, **more: Any) -> Step:
     args = {"member": number if known else None, "peer_urls": [peer(number)], "node": f"n{number}"}
-    return Step(
-        f"member.{verb}",
-        stored_args(f"member.{verb}", **args),
-        f"{verb} n{number}",
-        f"{verb} n{number}",
-        **more,
-    )
+    return Step(step_args(f"member.{verb}", **args), f"{verb} n{number}", f"{verb} n{number}", **more)
 
 
 def rest(found: InterruptedPlan, state: ClusterState) -> list[str]:
@@ -47,7 +46,7 @@ def undone(found: InterruptedPlan, state: ClusterState) -> list[str]:
     return [step.title for step in resume.undo_plan(found, state, "p2").steps]
 
 
-IS_DOWN = Check("member-down", {"node": "n3", "member": 3})
+IS_DOWN = check_args("member-down", node="n3", member=3)
 ASIDE, PREPARE = node("set-aside"), node("prepare", member=3, peer_urls=[peer(3)])
 
 
@@ -83,23 +82,23 @@ def test_resume_runs_the_remaining_steps(
 
 
 def test_resumed_plan_records_its_origin_and_adjusts_guards() -> None:
-    guards = (Check("node-running", {}), Check("quorum-after-loss", {}), Check("node-stopped", {}))
+    guards = (check_args("node-running"), check_args("quorum-after-loss"), check_args("node-stopped"))
     interrupted = left("dr-", member("remove", 3), replace(STOP, guards=guards), START, undone_before=3)
     plan = resume.finish_plan(interrupted, DOWN, "p2")
     assert (plan.id, plan.origin, plan.title, plan.undoes) == ("p2", "p1", "finish: test", False)
     assert (plan.member_ids, plan.members, plan.undone_before) == ((1,), (1, 2, 3), 2)
-    assert plan.consequences[0] == "1 step was done before; why"
+    assert note_lines(plan)[0] == "1 step was done before; why"
     # A step that may already have taken effect loses the guards that would fail because of that.
     assert [guard.name for guard in plan.steps[0].guards] == ["quorum-after-loss"]
     fresh = resume.finish_plan(left("--", replace(STOP, guards=guards), START), UP, "p2")
     assert fresh.steps[0].guards == guards
     assert resume.finish_plan(left("dr-", STOP, START, STOP, undone_before=1), DOWN, "p2").undone_before == 0
     more = left("ddr", STOP, START, STOP)
-    assert resume.finish_plan(more, UP, "p2").consequences[0].startswith("2 steps were done before")
+    assert note_lines(resume.finish_plan(more, UP, "p2"))[0].startswith("2 steps were done before")
     with pytest.raises(UsageError, match="no steps remain of 'test'"):
         resume.finish_plan(left("r", node("stop", member=9)), UP, "p2")
     # The removal was applied, but its response was lost.
-    gone = replace(member("remove", 7), verify=Check("member-gone", {"member": 7}))
+    gone = replace(member("remove", 7), verify=check_args("member-gone", member=7))
     assert resume.finish_plan(left("r-", gone, START), UP, "p2").steps[0].verb == "wait"
 
 
@@ -130,10 +129,10 @@ def test_added_member_with_unknown_id_is_found_by_its_peer_url(
     start = node("start", 20, member=None, peer_urls=[peer(20)])
     interrupted = left(f"{mark}-", member("add", 20, known=False), start)
     steps = resume.with_member_id(interrupted, seen(3, unstarted=unstarted)).entry.plan.steps
-    assert [step.args["member"] for step in steps] == [known, known]
+    assert [step.args.member for step in steps] == [known, known]
     # A member that has already started must have been added by another client.
     interrupted = left(f"{mark}-", member("add", 3, known=False), START)
-    assert resume.with_member_id(interrupted, UP).entry.plan.steps[0].args["member"] is None
+    assert resume.with_member_id(interrupted, UP).entry.plan.steps[0].args.member is None
 
 
 UNHEARD = member("add", 7, known=False, undo=member("remove", 7, known=False))
@@ -173,7 +172,7 @@ def test_undo_reverts_the_completed_steps(
 def test_undo_verifies_an_already_removed_member_by_its_id() -> None:
     added = left("d", member("add", 7, undo=member("remove", 7)))
     (step,) = resume.undo_plan(added, UP, "p2").steps
-    assert step.verify is not None and step.verify.args["member"] == 7
+    assert step.verify is not None and step.verify.member == 7
 
 
 def test_undo_of_an_add_that_never_took_effect_is_already_complete() -> None:
@@ -182,19 +181,19 @@ def test_undo_of_an_add_that_never_took_effect_is_already_complete() -> None:
 
 
 def test_undo_reports_the_steps_it_cannot_revert() -> None:
-    interrupted = left("dddr", STOP, ASIDE, Step("wait", {}, "wait", "wait"), START, undone_before=4)
+    interrupted = left("dddr", STOP, ASIDE, Step(Wait(), "wait", "wait"), START, undone_before=4)
     plan = resume.undo_plan(interrupted, UP, "p2")
     assert plan.undone_before == 0
     assert (plan.title, plan.origin, plan.undoes, plan.member_ids) == ("undo: test", "p1", True, ())
-    assert plan.consequences[1:] == ("undoes: stop n3, start n3", "cannot be undone: set-aside n3")
-    assert len(resume.undo_plan(left("d", STOP), UP, "p2").consequences) == 2
+    assert note_lines(plan)[1:] == ("undoes: stop n3, start n3", "cannot be undone: set-aside n3")
+    assert len(note_lines(resume.undo_plan(left("d", STOP), UP, "p2"))) == 2
     with pytest.raises(UsageError, match="cannot undo: 'stop n3' is irreversible"):
         resume.undo_plan(left("dd", START, replace(STOP, final=True)), UP, "p2")
     assert undone(left("d-", START, replace(STOP, final=True)), UP) == ["stop n3"]
     with pytest.raises(UsageError, match="nothing was changed yet"):
-        resume.undo_plan(left("d-", Step("wait", {}, "wait", "wait"), STOP), UP, "p2")
+        resume.undo_plan(left("d-", Step(Wait(), "wait", "wait"), STOP), UP, "p2")
     with pytest.raises(UsageError, match="nothing of 'test' can be undone"):
-        resume.undo_plan(left("dd", Step("wait", {}, "wait", "wait"), ASIDE), UP, "p2")
+        resume.undo_plan(left("dd", Step(Wait(), "wait", "wait"), ASIDE), UP, "p2")
     unknown = replace(left("d", STOP).entry.plan, cluster_id=None)
     entry = replace(left("d", STOP).entry, plan=unknown)
     assert resume.undo_plan(InterruptedPlan(entry, ""), UP, "p2").cluster_id == CLUSTER
@@ -223,8 +222,8 @@ def stored(tmp_path: Path, **fields: Any) -> PlanStore:
         ({"cluster_id": None, "cluster_name": "other"}, UP, False),
         ({}, seen(3, down=(1, 2, 3)), True),
         ({"cluster_name": "other"}, seen(3, down=(1, 2, 3)), False),
-        ({"place": "a"}, replace(UP, location=Location(uid="b")), False),
-        ({"place": "a"}, replace(UP, location=Location(uid="a")), True),
+        ({"location": Location(uid="a")}, replace(UP, location=Location(uid="b")), False),
+        ({"location": Location(uid="a")}, replace(UP, location=Location(uid="a")), True),
     ],
 )
 def test_only_plans_of_this_cluster_are_listed(
@@ -276,14 +275,13 @@ def test_with_node_helper_updates_both_nodes_and_rows() -> None:
 
 FORCE = node("force-new", 1, undo=node("stop", 1))
 COPY = Step(
-    "data.copy",
-    {"node": "n1"},
+    step_args("data.copy", node="n1"),
     "copy n1",
     "copy n1",
-    undo=Step("data.unshelve", {"node": "n1"}, "back n1", ""),
+    undo=Step(step_args("data.unshelve", node="n1"), "back n1", ""),
 )
-FOUNDED = Check("cluster-founded", {"cluster_id": CLUSTER, "members": 3})
-ALONE = Check("alone", {"node": "n1"})
+FOUNDED = check_args("cluster-founded", cluster_id=CLUSTER, members=3)
+ALONE = check_args("alone", node="n1")
 
 
 @pytest.mark.parametrize(
@@ -320,29 +318,29 @@ def test_undo_does_not_replace_newer_data_with_its_old_copy() -> None:
     assert undone(left("dd", *steps, clusters=(CLUSTER,)), without_n1) == ["back n1", "start n1"]
     assert undone(left("dd", *steps, clusters=(7,)), UP) == ["back n1", "start n1"]
     # Data that was moved instead of copied is always restored.
-    moved = replace(COPY, verb="data.shelve")
+    moved = replace(COPY, args=ArchiveData("n1", ""))
     assert undone(left("dd", steps[0], moved, clusters=(CLUSTER,)), UP) == ["back n1", "start n1"]
 
 
 def test_undo_of_an_upgrade_skips_members_that_joined_later() -> None:
     def switched(number: int, member: int) -> Step:
         args = {"node": f"n{number}", "member": member}
-        back = Step("release.switch", args, f"back n{number}", "")
-        return Step("release.switch", args, f"up n{number}", "", undo=back)
+        back = Step(step_args("release.switch", args), f"back n{number}", "")
+        return Step(step_args("release.switch", args), f"up n{number}", "", undo=back)
 
     assert undone(left("dd", switched(2, 9), switched(3, 3)), UP) == ["back n3"]
 
 
 def test_resume_does_not_recreate_a_cluster_that_is_already_serving() -> None:
-    wait = Step("wait", {}, "wait", "wait", verify=FOUNDED)
+    wait = Step(Wait(), "wait", "wait", verify=FOUNDED)
     interrupted = left("dr--", STOP, START, wait, node("stop", 2))
     assert rest(interrupted, UP) == ["wait", "stop n2"]
     assert rest(interrupted, DOWN) == ["start n3", "wait", "stop n2"]
 
 
 @pytest.mark.parametrize("check", [ALONE, FOUNDED])
-def test_rebuilt_node_that_is_started_again_is_awaited_again(check: Check) -> None:
-    interrupted = left("dd-", START, Step("wait", {}, "wait", "wait", verify=check), node("stop", 2))
+def test_rebuilt_node_that_is_started_again_is_awaited_again(check: CheckArgs) -> None:
+    interrupted = left("dd-", START, Step(Wait(), "wait", "wait", verify=check), node("stop", 2))
     assert rest(interrupted, DOWN) == ["start n3", "wait", "stop n2"]
     assert rest(interrupted, UP) == ["stop n2"]
 
@@ -361,7 +359,7 @@ def test_step_that_a_resume_only_verifies_counts_as_done(tmp_path: Path, state, 
 def test_member_that_was_added_unnoticed_is_known_to_the_next_resume(tmp_path: Path) -> None:
     kept = stored(tmp_path)
     add = member("add", 4, known=False)
-    add = replace(add, verify=Check("member-listed", {**add.args, "voter": False}))
+    add = replace(add, verify=check_args("member-listed", {**add.args.stored(), "voter": False}))
     plan = replace(left("-", add, clusters=(CLUSTER,)).entry.plan, id="p3")
     file = kept.begin(plan, "lab", "paper", (step("data.copy", node="n1"),))
     file.mark(0, StepStatus.RUNNING)
@@ -389,48 +387,49 @@ def test_done_before_returns_the_completed_steps_of_the_origin_plan(tmp_path: Pa
 
 
 def test_plan_that_names_a_discovered_host_by_address_is_resumed_by_name(tmp_path, monkeypatch):
-    old_start = replace(START, args={"node": "10.0.0.3"}, undo=replace(STOP, args={"node": "10.0.0.3"}))
+    old_start = replace(START, args=StartNode("10.0.0.3"), undo=STOP.with_fields(node="10.0.0.3"))
     entry = left("-", old_start, before=(old_start,)).entry
     nodes = (Node("n3", discovered_at="10.0.0.3"),)
     plans = PlanStore(tmp_path)
     monkeypatch.setattr(PlanStore, "entries", lambda _: (entry,))
     (interrupted,) = interrupted_plans(plans, replace(DOWN, nodes=nodes))
     steps = (*interrupted.entry.plan.steps, *interrupted.entry.before)
-    assert [(step.args["node"], step.undo.args["node"]) for step in steps] == [("n3", "n3")] * 2
+    assert [(step.args.node, step.undo.args.node) for step in steps] == [("n3", "n3")] * 2
 
 
 @pytest.mark.parametrize(
     ("planned", "node"), [("n1", Node("etcd1", alias="n1")), ("etcd1", Node("n1", other_names=("etcd1",)))]
 )
 def test_plan_is_resumed_under_either_name_of_the_seed(tmp_path, monkeypatch, planned, node):
-    entry = left("-", replace(START, args={"node": planned, "member_name": planned})).entry
+    entry = left("-", PREPARE.with_fields(node=planned, member_name=planned)).entry
     monkeypatch.setattr(PlanStore, "entries", lambda _: (entry,))
     (interrupted,) = interrupted_plans(PlanStore(tmp_path), replace(DOWN, nodes=(node,)))
-    assert interrupted.entry.plan.steps[0].args == {"node": node.name, "member_name": planned}
+    prepare = interrupted.entry.plan.steps[0].args
+    assert (prepare.node, prepare.member_name) == (node.name, planned)
 
 
 def test_restore_keeps_its_member_names_when_its_host_is_renamed(tmp_path, monkeypatch):
     args = {"node": "n1", "initial_cluster": {"n1": "http://10.0.0.1:2380"}}
-    entry = left("-", replace(START, verb="node.restore", args=args)).entry
+    entry = left("-", replace(START, args=step_args("node.restore", args))).entry
     entry = replace(entry, plan=replace(entry.plan, options={"node": "n1", "name": "n1"}))
     monkeypatch.setattr(PlanStore, "entries", lambda _: (entry,))
     node = Node("10.0.0.1", member_name="n1", other_names=("n1",))
     (interrupted,) = interrupted_plans(PlanStore(tmp_path), replace(DOWN, nodes=(node,)))
-    assert interrupted.entry.plan.steps[0].args == {**args, "node": "10.0.0.1"}
+    assert interrupted.entry.plan.steps[0].args == step_args("node.restore", args, node="10.0.0.1")
     assert interrupted.entry.plan.options == {"node": "10.0.0.1", "name": "n1"}
 
 
 def test_name_of_a_host_is_not_taken_for_the_member_on_another_host(tmp_path, monkeypatch):
-    entry = left("-", replace(START, args={"node": "n1"})).entry
+    entry = left("-", replace(START, args=StartNode("n1"))).entry
     monkeypatch.setattr(PlanStore, "entries", lambda _: (entry,))
     # The host n1 is free, so it is no node, and the provider leaves its name out of `other_names`.
     node = Node("a", member_name="n1")
     (interrupted,) = interrupted_plans(PlanStore(tmp_path), replace(DOWN, nodes=(node,)))
-    assert interrupted.entry.plan.steps[0].args == {"node": "n1"}
+    assert interrupted.entry.plan.steps[0].args == StartNode("n1")
 
 
 def step(verb: str, title: str = "", **args: Any) -> Step:
-    return Step(verb, stored_args(verb, **args), title or verb, verb)
+    return Step(step_args(verb, **args), title or verb, verb)
 
 
 ARCHIVE, SAVE_V2 = step("data.shelve", "archive", node="n3"), step("v2.save", "save v2", nodes=["n3"])

@@ -7,19 +7,23 @@ import pytest
 from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.cluster import RunState
 from etcdtui.model.notes import StepResult, effect, task
+from etcdtui.ops.arguments.access import DisableAuth
+from etcdtui.ops.arguments.base import UnknownCheck, UnknownStep
 from etcdtui.ops.engine import runner
 from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.consent import Consent
-from etcdtui.ops.engine.guards import GUARDS
-from etcdtui.ops.engine.plan import Check, Outcome, Plan
-from etcdtui.ops.engine.preconditions import listed
+from etcdtui.ops.engine.plan import Outcome, Plan, Step
+from etcdtui.ops.engine.preconditions import Precondition, Repeat
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.running.gate import GUARD_WAIT
 from etcdtui.ops.engine.running.progress import StepPhase
 from etcdtui.ops.engine.verifications import VERIFICATIONS, CheckResult
+from etcdtui.ops.preconditions import PRECONDITIONS
+from tests.ops import reviews
 from tests.ops.engine.timing import START, STOP, WAIT, Cancel, Owned, planned
 from tests.ops.reviews import review, run
 from tests.ops.scripted import clock, cluster
+from tests.ops.stored_args import check_args
 
 __all__ = ["clock", "cluster"]
 
@@ -34,15 +38,22 @@ ANSWERS = {
 }
 
 
+def scripted(name, answer):
+    def check(facts):
+        yield from (answer for step in facts.steps for guard in step.guards if guard.name == name)
+
+    return Precondition(name, (), check, Repeat.ONLY_BEFORE_STEP, is_live=True)
+
+
 @pytest.fixture
 def guarded(cluster, monkeypatch):
     """Return a function that makes a plan whose last step has the guards of `ANSWERS` with these names."""
-    for name, answer in ANSWERS.items():
-        monkeypatch.setitem(GUARDS, name, listed(name, lambda *_, answer=answer: answer))
+    table = (*PRECONDITIONS, *(scripted(name, answer) for name, answer in ANSWERS.items()))
+    monkeypatch.setattr(reviews, "PRECONDITIONS", table)
     plan = planned(cluster)
 
     def make(names, before=()):
-        return replace(plan, steps=(*before, replace(WAIT, guards=tuple(map(Check, names.split())))))
+        return replace(plan, steps=(*before, replace(WAIT, guards=tuple(map(UnknownCheck, names.split())))))
 
     return make
 
@@ -106,7 +117,7 @@ def test_consent_to_a_review_covers_only_its_refusals(cluster, guarded, later, o
 
 
 def about(*subjects, **kind):
-    return Refusal("risk", check=Check("risk"), subjects=subjects, **kind)
+    return Refusal("risk", check="risk", subjects=subjects, **kind)
 
 
 @pytest.mark.parametrize("kind", [{"lift": Lift.WAIVER}, {"lift": Lift.DATA_LOSS}])
@@ -130,7 +141,7 @@ def test_consent_to_a_review_covers_only_the_nodes_that_it_showed(kind, shown, l
 
 def test_confirmation_at_a_prompt_does_not_limit_the_flags():
     flags = Consent(accept_data_loss=True, waived=frozenset({"risk"}))
-    consent = flags.with_shown([about("n1", lift=Lift.WAIVER), replace(ANSWERS["quorum"], check=Check("q"))])
+    consent = flags.with_shown([about("n1", lift=Lift.WAIVER), replace(ANSWERS["quorum"], check="q")])
     assert consent.allows(about("n2", lift=Lift.WAIVER)) and consent.allows(about("n2", lift=Lift.DATA_LOSS))
 
 
@@ -150,7 +161,7 @@ def test_plan_that_needs_no_waiver_runs_after_a_change_of_the_members(cluster, g
 
 @pytest.mark.parametrize(("name", "outcome"), [("outage", "failed"), ("space", "done")])
 def test_change_of_the_members_stops_a_running_plan_only_before_an_outage(cluster, guarded, name, outcome):
-    plan = guarded(name, before=[replace(WAIT, verb="colleague")])
+    plan = guarded(name, before=[replace(WAIT, args=UnknownStep("colleague"))])
     executors = {"colleague": lambda *_: cluster.remove(3).name, "wait": lambda *_: ""}
     assert run(plan, cluster, override="lab", executors=executors).outcome == outcome
 
@@ -240,7 +251,7 @@ def test_failure_does_not_suggest_an_undo_that_has_already_run(cluster, guarded,
 def test_result_has_the_last_text_and_all_notes(cluster, monkeypatch):
     monkeypatch.setitem(VERIFICATIONS, "scripted", lambda *_: CheckResult(True, "verified"))
     results = iter([StepResult("first"), StepResult("second", notes=(task("do this"), effect("did that")))])
-    plan = replace(planned(cluster), steps=(WAIT, replace(WAIT, verify=Check("scripted"))))
+    plan = replace(planned(cluster), steps=(WAIT, replace(WAIT, verify=check_args("scripted"))))
     result = run(plan, cluster, executors={"wait": lambda *_: next(results)})
     assert result.cause == "second; verified"
     assert [note.text for note in result.notes] == ["do this", "did that"]
@@ -254,10 +265,10 @@ def test_interrupted_plan_keeps_the_tasks_of_its_finished_steps(cluster, guarded
 
 
 def test_arguments_that_a_step_returns_replace_only_its_own(cluster):
-    plan = replace(planned(cluster), steps=tuple(replace(WAIT, title=title) for title in "abc"))
-    results = iter([StepResult(""), StepResult("", args={"id": 7}), StepResult("")])
-    steps = run(plan, cluster, executors={"wait": lambda *_: next(results)}).plan.steps
-    assert [(step.title, dict(step.args)) for step in steps] == [("a", {}), ("b", {"id": 7}), ("c", {})]
+    plan = replace(planned(cluster), steps=tuple(Step(DisableAuth(own=False), title, "") for title in "abc"))
+    results = iter([StepResult(""), StepResult("", args={"own": True}), StepResult("")])
+    steps = run(plan, cluster, executors={DisableAuth.verb: lambda *_: next(results)}).plan.steps
+    assert [(step.title, step.args.own) for step in steps] == [("a", False), ("b", True), ("c", False)]
 
 
 def test_failure_shows_the_state_after_the_step(cluster):
@@ -277,5 +288,5 @@ def test_progress_says_where_a_cancelled_plan_would_end(cluster):
 def test_outages_that_are_no_crashes_do_not_end_a_wait(cluster, monkeypatch):
     results = iter([*[CheckResult(False, "", True, 3), CheckResult(False, "")] * 9, CheckResult(True, "")])
     monkeypatch.setitem(VERIFICATIONS, "scripted", lambda *_: next(results))
-    plan = replace(planned(cluster), steps=(replace(WAIT, verify=Check("scripted")),))
+    plan = replace(planned(cluster), steps=(replace(WAIT, verify=check_args("scripted")),))
     assert run(plan, cluster).outcome is Outcome.DONE

@@ -12,14 +12,16 @@ from etcdtui.errors import AuditError, NotOffered, PlanStale
 from etcdtui.etcd.access import Target
 from etcdtui.model.cluster import RunState
 from etcdtui.model.state.quorum import quorum_status
+from etcdtui.ops.arguments.base import UnknownStep
 from etcdtui.ops.engine import idle
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS, Context
-from etcdtui.ops.engine.plan import Args, Check, Outcome, Plan, Result, Step, wait_step
+from etcdtui.ops.engine.plan import Outcome, Plan, Result, Step, wait_step
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.running.progress import Progress, StepPhase
 from etcdtui.ops.registry import ACTIONS
 from tests.ops.reviews import run
+from tests.ops.stored_args import check_args, step_args
 from tests.support.etcd import EtcdCluster, Proc, make_cluster, running
 from tests.support.provider import DirectContext, EndpointProvider, ProcProvider
 from tests.support.tools import CURRENT, OLD_TOO
@@ -139,7 +141,7 @@ def test_stop_all_and_start_all(lab: Lab) -> None:
     assert all(p.alive() for p in lab.cluster.procs)
     plan = lab.plan("stop-all")
     leader = lab.context.state().leader_row
-    assert leader is not None and plan.steps[-1].args["node"] == leader.name
+    assert leader is not None and plan.steps[-1].args.node == leader.name
     assert run(plan, lab.context, override="lab").outcome is Outcome.DONE
     assert not any(p.alive() for p in lab.cluster.procs)
     result = lab.do("start-all")
@@ -236,7 +238,7 @@ def test_cancel_before_and_between_steps(lab: Lab) -> None:
 def test_wait_step_can_be_cancelled_immediately(lab: Lab) -> None:
     cancel = threading.Event()
     plan = lab.plan("stop-node", "n1")
-    never = Check("node-run-state", {"node": "n1", "member": None, "states": ["frozen"]})
+    never = check_args("node-run-state", node="n1", member=None, states=["frozen"])
     plan = replace(plan, steps=(wait_step("wait", never, 600), *plan.steps))
 
     def stop(progress: Progress) -> None:
@@ -251,7 +253,7 @@ def test_wait_step_can_be_cancelled_immediately(lab: Lab) -> None:
 
 def test_verification_timeout_fails_the_plan(lab: Lab) -> None:
     plan = lab.plan("stop-node", "n1")
-    never = Check("node-run-state", {"node": "n1", "member": None, "states": ["running"]})
+    never = check_args("node-run-state", node="n1", member=None, states=["running"])
     plan = replace(plan, steps=(replace(plan.steps[0], verify=never, verify_timeout=0.3),))
     result = run(plan, lab.context)
     assert result.outcome is Outcome.FAILED
@@ -337,11 +339,11 @@ def test_write_without_a_response_is_unknown_and_not_retried(lab: Lab) -> None:
         api = dial(Target(f"http://{address}", address))
         sent: list[str] = []
 
-        def put(args: Args, context: Context) -> str:
-            sent.append(args["key"])
-            return str(api.put(args["key"].encode(), b"x", 0.5))
+        def put(args: UnknownStep, context: Context) -> str:
+            sent.append(args.values["key"])
+            return str(api.put(args.values["key"].encode(), b"x", 0.5))
 
-        step = Step("kv.put", {"key": "k"}, "put k", "KV.Put k")
+        step = Step(step_args("kv.put", key="k"), "put k", "KV.Put k")
         plan = replace(lab.plan("stop-node", "n1"), steps=(step, step))
         result = run(plan, lab.context, executors={**EXECUTORS, "kv.put": put})
         api.close()
@@ -352,7 +354,9 @@ def test_write_without_a_response_is_unknown_and_not_retried(lab: Lab) -> None:
 
 def test_unknown_verb_is_refused_before_anything_happens(lab: Lab) -> None:
     plan = lab.plan("stop-node", "n1")
-    result = run(replace(plan, steps=(*plan.steps, replace(plan.steps[0], verb="x.y"))), lab.context)
+    result = run(
+        replace(plan, steps=(*plan.steps, replace(plan.steps[0], args=UnknownStep("x.y")))), lab.context
+    )
     assert result.outcome is Outcome.REFUSED
     assert lab.proc("n1").alive()
 
@@ -373,7 +377,7 @@ def test_wait_for_a_silent_member_adds_a_raft_entry_to_an_idle_cluster(lab: Lab,
     """A frozen member stands in for a member that is stuck after a snapshot, which takes a race."""
     monkeypatch.setattr(idle, "IDLE_LIMIT", 0.0)
     name, cancel, seen = lab.followers()[0], threading.Event(), []
-    never = Check("node-run-state", {"node": name, "member": None, "states": ["stopped"]})
+    never = check_args("node-run-state", node=name, member=None, states=["stopped"])
     plan = lab.plan("stop-node", name)
     plan = replace(plan, steps=(wait_step("wait", never, 60), *plan.steps))
     leader = lab.context.reader(lab.context.fresh(5).leader_row.endpoint)

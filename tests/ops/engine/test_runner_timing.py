@@ -12,10 +12,13 @@ import pytest
 
 from etcdtui.errors import AuditError, DeadlineExceeded, NodeError, OutcomeUnknown, PlanStale, StoreError
 from etcdtui.model.cluster import RunState
+from etcdtui.model.location import Location
 from etcdtui.model.notes import StepResult, Topic, effect, task
+from etcdtui.ops.arguments.access import DisableAuth, EnableAuth
+from etcdtui.ops.arguments.base import UnknownStep
 from etcdtui.ops.arguments.cluster import RepeatClosingCheck
 from etcdtui.ops.arguments.nodes import NodeRunState
-from etcdtui.ops.engine.plan import Check, Outcome, Result, Step
+from etcdtui.ops.engine.plan import Outcome, Result, Step
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.records.store import PlanStore, StepStatus
 from etcdtui.ops.engine.runner import one_plan_per_cluster
@@ -28,6 +31,7 @@ from etcdtui.providers.operation import Operation
 from tests.ops.engine.timing import START, STOP, WAIT, Cancel, Owned, planned
 from tests.ops.reviews import run
 from tests.ops.scripted import Clock, Cluster, clock, cluster
+from tests.ops.stored_args import check_args, step_args
 
 __all__ = ["clock", "cluster"]
 
@@ -187,7 +191,7 @@ def test_wait_begins_with_the_poll_of_its_guards_only_if_that_is_new(
     cluster, monkeypatch, is_remote, pause, polls
 ):
     monkeypatch.setattr(type(cluster.observer), "is_remote", is_remote, raising=False)
-    wait = replace(WAIT, verify=Check.of(NodeRunState("n2", states=("running",))))
+    wait = replace(WAIT, verify=NodeRunState("n2", states=("running",)))
     plan = replace(planned(cluster), steps=(wait,))
 
     def watch(report: Progress) -> None:
@@ -205,7 +209,7 @@ def test_wait_begins_with_the_poll_of_its_guards_only_if_that_is_new(
 )
 def test_verification_judges_the_poll_that_ends_its_pause(cluster, monkeypatch, is_remote, woken_after, age):
     monkeypatch.setattr(type(cluster.observer), "is_remote", is_remote, raising=False)
-    wait = replace(WAIT, verify=Check.of(NodeRunState("n2", states=("stopped",))))
+    wait = replace(WAIT, verify=NodeRunState("n2", states=("stopped",)))
     ages, poll = [], cluster.fresh
 
     def slow_poll(*, not_before=None):
@@ -286,7 +290,7 @@ def test_first_step_uses_an_early_read_only_if_its_poll_is_new(cluster, monkeypa
 
 def test_audit_log_records_each_step_with_its_duration(cluster: Cluster) -> None:
     cluster.on("node.stop", lambda: cluster.wait(2)).on("node.start", lambda: cluster.wait(3))
-    plan = replace(planned(cluster), cluster_id=None, place="")
+    plan = replace(planned(cluster), cluster_id=None, location=Location())
     assert run(plan, cluster).outcome is DONE
     assert [(r["phase"], r["step"], r["call"], r["duration"]) for r in cluster.audit.read()] == [
         ("plan", 0, "restart n2", None), ("begin", 1, STOP, None), ("end", 1, STOP, 2.0),
@@ -333,16 +337,18 @@ def test_undo_only_covers_changes_that_the_plan_made_itself(
 ) -> None:
     """Models a setting that someone else may already have enabled, such as authentication."""
     own = isinstance(said, StepResult)
-    switch = Step(
-        "switch", {"own": False}, "switch it on", "on", undo=Step("off", {}, "switch it off", "off")
-    )
+    off = Step(DisableAuth(), "switch it off", "off")
+    switch = Step(EnableAuth("", own=False), "switch it on", "on", undo=off)
     plan = planned(cluster)
-    plan = replace(plan, steps=(switch, Step("off", {}, "fail", "fail")))
-    store, table = PlanStore(tmp_path / "plans"), {"switch": lambda _args, _context: said, "off": _fails}
+    plan = replace(plan, steps=(switch, replace(off, title="fail")))
+    store, table = (
+        PlanStore(tmp_path / "plans"),
+        {switch.verb: lambda _args, _context: said, off.verb: _fails},
+    )
     result = run(plan, cluster, store=store, executors=table)
     assert ("to undo: switch it off" in result.message) == own
     kept = store.get(plan.id)
-    assert kept is not None and kept.plan.steps[0].args == {"own": own}
+    assert kept is not None and kept.plan.steps[0].args.own == own
 
 
 def test_data_of_another_cluster_aborts_the_plan(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -362,7 +368,7 @@ def test_lost_response_is_unknown_only_for_a_mutating_step(
     def silent(_args: Any, _context: Any) -> str:
         raise DeadlineExceeded("no answer in 5 s")
 
-    plan = replace(planned(cluster), steps=(Step(verb, {}, verb, verb),))
+    plan = replace(planned(cluster), steps=(Step(step_args(verb), verb, verb),))
     assert run(plan, cluster, executors={verb: silent}).outcome is outcome
 
 
@@ -447,7 +453,7 @@ def test_verification_result_must_be_stable(
 
     monkeypatch.setitem(VERIFICATIONS, "scripted", look)
     plan = planned(cluster, "stop-node")
-    step = replace(plan.steps[0], verify=Check("scripted"), verify_timeout=10.0)
+    step = replace(plan.steps[0], verify=check_args("scripted"), verify_timeout=10.0)
     assert run(replace(plan, steps=(step,)), cluster).outcome is outcome
     assert clock.now - began == pytest.approx(seconds, abs=0.15)
 
@@ -458,7 +464,7 @@ def test_long_wait_probes_the_hosts_less_often(cluster, monkeypatch, stable_for,
     looks, result = [], CheckResult(False, "", stable_for=stable_for)
     monkeypatch.setitem(VERIFICATIONS, "scripted", lambda _args, state: looks.append(state) or result)
     plan = planned(cluster, "stop-node")
-    step = replace(plan.steps[0], verify=Check("scripted"), verify_timeout=60.0)
+    step = replace(plan.steps[0], verify=check_args("scripted"), verify_timeout=60.0)
     run(replace(plan, steps=(step,)), cluster)
     assert len(looks) == pytest.approx(expected, abs=3)
 
@@ -541,7 +547,7 @@ def test_progress_is_reported_for_each_phase(cluster: Cluster) -> None:
 
 def test_plan_with_an_unknown_verb_is_refused_before_its_first_step(cluster: Cluster) -> None:
     plan = planned(cluster)
-    plan = replace(plan, steps=(plan.steps[0], replace(plan.steps[1], verb="node.teleport")))
+    plan = replace(plan, steps=(plan.steps[0], replace(plan.steps[1], args=UnknownStep("node.teleport"))))
     assert run(plan, cluster).outcome is REFUSED
     assert cluster.sent == []
 
@@ -609,7 +615,7 @@ def test_wait_can_be_cancelled_unless_a_node_was_stopped(
         return CheckResult(False, "")
 
     monkeypatch.setitem(VERIFICATIONS, "scripted", never)
-    plan, wait = planned(cluster), replace(WAIT, verify=Check("scripted"), verify_timeout=1.0)
+    plan, wait = planned(cluster), replace(WAIT, verify=check_args("scripted"), verify_timeout=1.0)
     steps = (plan.steps[0], wait, plan.steps[1]) if has_stopped else (wait,)
     assert run(replace(plan, steps=steps), cluster, cancel=cancel).outcome is outcome
 
@@ -642,9 +648,8 @@ def test_full_disk_of_the_plan_store_is_reported_once(cluster, tmp_path, monkeyp
 
 def test_debug_log_has_the_phases_of_a_plan_but_none_of_its_values(cluster: Cluster, caplog) -> None:
     plan = planned(cluster)
-    steps = tuple(
-        replace(s, title="s3cret", call="s3cret", args={**s.args, "x": "s3cret"}) for s in plan.steps
-    )
+    stop, start = (replace(step, title="s3cret", call="s3cret") for step in plan.steps)
+    steps = (stop, start.with_fields(peer_urls=("s3cret",)))
     with caplog.at_level("DEBUG", "etcdtui"):
         run(replace(plan, title="s3cret", steps=steps, options={"x": "s3cret"}), cluster)
     for line in (
@@ -660,7 +665,7 @@ def test_debug_log_has_the_phases_of_a_plan_but_none_of_its_values(cluster: Clus
 @pytest.mark.parametrize(("error", "outcome"), [("", DONE), ("the API server is down", FAILED)])
 def test_old_list_of_nodes_does_not_prove_a_stop(cluster, error, outcome):
     plan = planned(cluster)
-    stop = replace(plan.steps[0], verify=Check.of(NodeRunState("n2", states=("stopped",))))
+    stop = replace(plan.steps[0], verify=NodeRunState("n2", states=("stopped",)))
     cluster.on("node.stop done", lambda: cluster.fields.update(provider_error=error))
     result = run(replace(plan, steps=(stop,)), cluster)
     assert result.outcome is outcome and error in result.message

@@ -7,13 +7,13 @@ import pytest
 
 from etcdtui.model.cluster import ClusterState, Node, RunState, State
 from etcdtui.ops.actions.bootstrap import NODE_FAILURE_GRACE
-from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.verifications import CheckResult, run_check
+from tests.ops.stored_args import check_args
 from tests.ops.worlds import answer, member, node, picture, silent, simple, url
 
 
 def see(name: str, state: ClusterState, **args: Any) -> CheckResult:
-    return run_check(Check(name, args), state)
+    return run_check(check_args(name, args), state)
 
 
 def three(states: tuple[RunState, RunState, RunState], answers: dict[int, int]) -> ClusterState:
@@ -134,7 +134,7 @@ def test_quorum_and_cluster_healthy_verifications() -> None:
 
 def test_bootstrap_verification_ignores_spare_hosts_and_groups_equal_reasons() -> None:
     names = [f"n{number}" for number in range(3)]
-    check = Check("founded", {"members": names})
+    check = check_args("founded", members=names)
     why = "no pod: exceeded quota"
     nodes = [Node(name, RunState.STOPPED, why, member_name=name) for name in names[:2]]
     seen = run_check(check, ClusterState("t", nodes=(*nodes, Node("spare", RunState.STOPPED, "no unit"))))
@@ -145,7 +145,7 @@ def test_bootstrap_verification_ignores_spare_hosts_and_groups_equal_reasons() -
 
 def test_bootstrap_verification_says_whose_details_stand_for_similar_pods() -> None:
     pods = tuple(Node(f"n{n}", RunState.FAILED, f"exited · PVC data-{n}", brief="exited") for n in range(2))
-    seen = run_check(Check("founded", {"members": ["n0", "n1"]}), ClusterState("t", nodes=pods))
+    seen = run_check(check_args("founded", members=["n0", "n1"]), ClusterState("t", nodes=pods))
     assert seen.text == "n0, n1: exited · PVC data-0 (shown for n0)"
 
 

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from etcdtui.config.profiles import ChangeLock
 from etcdtui.model.notes import task
+from etcdtui.ops.arguments.cluster import Wait
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.lock import LockOwner
 from etcdtui.ops.engine.plan import Plan, Step
@@ -27,7 +28,7 @@ def taken(cluster: Cluster, owner: ProcessIdentity | None = ELSEWHERE, *, since:
 
 
 STOP, START = "stop n2", "start n2"
-WAIT = Step("wait", {}, "wait", "wait")
+WAIT = Step(Wait(), "wait", "wait")
 
 
 def planned(cluster: Cluster, action: str = "restart-node", node: str = "n2") -> Plan:

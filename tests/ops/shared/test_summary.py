@@ -7,8 +7,8 @@ import pytest
 
 from etcdtui.model.cluster import Alarm, RunState
 from etcdtui.model.notes import StepResult, Topic, archived, suggestion, task, warning
+from etcdtui.ops.arguments.cluster import Wait
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Rollback, Step
-from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.ops.shared.recovery.steps import BUMPED
 from etcdtui.ops.shared.summary import summarize
 from etcdtui.suggestions import Command
@@ -20,7 +20,7 @@ DIAGNOSE = "check the cluster: `etcdtui diagnose prod`"
 
 def ended(action="restart-node", title="restart n1", result="", **plan):
     result = StepResult.of(result)
-    made = Plan("3f9c", action, title, "prod", 1, (Step("wait", {}, "", ""),), **plan)
+    made = Plan("3f9c", action, title, "prod", 1, (Step(Wait(), "", ""),), **plan)
     return Result(made, Outcome.DONE, result.text, 1, step_results=(result,))
 
 
@@ -107,7 +107,7 @@ def test_suggestion_is_shown_only_while_it_applies_and_no_task_is_left():
 
 
 def test_watchers_must_restart_unless_the_revision_is_known_to_be_safe():
-    result = ended("restore", notes=notes_of((BUMPED,)))
+    result = ended("restore", notes=(BUMPED,))
     assert summary(result).next_steps == ()
     (todo,) = summary(result, before=simple(down=(1, 2, 3))).next_steps
     assert todo.startswith("restart all clients with watches")

@@ -139,7 +139,7 @@ def only_copy(hosts):
         for action, options in (("start-all", {}), ("start-node", {}), ("recover-quorum", {"node": N1})):
             with contextlib.suppress(EtcdtuiError):
                 plan = session.prepare(action, row if action == "start-node" else None, options)
-                starts = {step.node for step in plan.steps if step.is_a(StartNode)}
+                starts = {step.node for step in plan.steps if isinstance(step.args, StartNode)}
                 verdicts = session.verdicts(plan)
                 if starts != {N3} and all(v.ok or v.overridable for v in verdicts):
                     yield f"{action} would start an empty member"

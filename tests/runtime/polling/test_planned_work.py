@@ -22,7 +22,7 @@ from etcdtui.runtime.polling.planned_work import PlannedWork
 from etcdtui.runtime.session import Session
 from etcdtui.ui.rendering.cluster import header_lines
 from tests.model import build
-from tests.ops.stored_args import stored_args
+from tests.ops.stored_args import step_args
 from tests.support.timeouts import scaled_timeout
 from tests.support.tools import etcd
 from tests.support.waiting import wait_until
@@ -47,7 +47,7 @@ class Watched:
             "x",
             "demo",
             cluster,
-            tuple(Step(verb, stored_args(verb, node=n, **args), "", "") for verb, _, n in parts),
+            tuple(Step(step_args(verb, node=n, **args), "", "") for verb, _, n in parts),
         )
         self.file = PlanStore(directory).begin(plan, "demo", "local")
         self.work = PlannedWork(directory)

@@ -10,6 +10,7 @@ from etcdtui.ops.engine.plan import Step
 from etcdtui.ui.rendering.review_lines import grouped_steps
 from etcdtui.ui.screens.action import ProgressPanel, Review
 from etcdtui.ui.widgets.listing import text_of
+from tests.ops.stored_args import step_args
 from tests.ui.pilot import console, shows
 from tests.ui.scripted import ScriptedSession, healthy, verdict
 
@@ -23,7 +24,7 @@ PLANNED = (
     ("node.start", "n1", "start n1"),
 )
 STEPS = tuple(
-    Step(verb, {"node": node}, title, f"call {n}", commands=(f"script {n}",))
+    Step(step_args(verb, node=node), title, f"call {n}", commands=(f"script {n}",))
     for n, (verb, node, title) in enumerate(PLANNED, 1)
 )
 

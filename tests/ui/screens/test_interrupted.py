@@ -12,6 +12,7 @@ from etcdtui.ops.engine.plan import Outcome, Result
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ui.screens.action import InterruptedScreen, Review
 from etcdtui.ui.screens.main import MainScreen
+from tests.ops.stored_args import step_args
 from tests.ui.pilot import console, feed, shows, until
 from tests.ui.scripted import ScriptedSession, before_first, healthy, interrupted
 
@@ -106,7 +107,7 @@ async def test_message_is_shown_when_there_are_no_interrupted_plans() -> None:
 
 async def test_dismissing_a_plan_with_archived_data_needs_confirmation() -> None:
     entry = RESTART.entry
-    steps = (replace(entry.plan.steps[0], verb="data.shelve"), *entry.plan.steps[1:])
+    steps = (replace(entry.plan.steps[0], args=step_args("data.shelve")), *entry.plan.steps[1:])
     states = (replace(entry.states[0], notes=(archived("n2", "/a/n2-p1"),)), *entry.states[1:])
     moved = replace(RESTART, entry=replace(entry, plan=replace(entry.plan, steps=steps), states=states))
     session = left_session(moved)

@@ -13,10 +13,11 @@ from etcdtui.model.cluster import Alarm
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
 from etcdtui.model.notes import Topic, effect, task
 from etcdtui.model.state.events import Severity
+from etcdtui.ops.arguments.cluster import Wait
 from etcdtui.ops.engine.answers import Lift
 from etcdtui.ops.engine.cancelling import End
 from etcdtui.ops.engine.drafts import report_draft
-from etcdtui.ops.engine.plan import Check, Outcome, Plan, Step, Summary
+from etcdtui.ops.engine.plan import Outcome, Plan, Step, Summary
 from etcdtui.ops.engine.running.progress import Progress, StepPhase
 from etcdtui.providers.progress import report_progress
 from etcdtui.suggestions import Command
@@ -132,7 +133,7 @@ async def test_override_requires_typing_the_cluster_name() -> None:
         assert session.executed == []
         await pilot.press("enter")
         await until(pilot, lambda: session.executed)
-        assert session.executed == [("stop-node", NO.check.name)]
+        assert session.executed == [("stop-node", NO.check)]
 
 
 @pytest.mark.slow
@@ -144,7 +145,7 @@ async def test_typed_name_does_not_cover_a_refusal_that_appears_later() -> None:
         await pilot.press(*"demo", "enter")
         await shows(app, pilot, "Enter: override and run")
 
-        app.screen.show_verdicts((replace(NO, check=Check("owner-paused")),))
+        app.screen.show_verdicts((replace(NO, check="owner-paused"),))
         assert not app.screen.allowed
 
 
@@ -258,7 +259,7 @@ async def test_running_plan_shows_its_step_and_can_be_cancelled() -> None:
 
 async def test_cancel_shows_the_remaining_steps_and_the_reason() -> None:
     async with console(ScriptedSession(healthy())) as (app, pilot):
-        steps = tuple(Step("wait", {}, f"step {number}", "") for number in range(3))
+        steps = tuple(Step(Wait(), f"step {number}", "") for number in range(3))
         panel = ProgressPanel(Plan("p", "restart", "Restart n2", "demo", 1, steps), threading.Event())
         app.push_screen(panel)
         await shows(app, pilot, "c: cancel after this step")
@@ -271,7 +272,7 @@ async def test_cancel_shows_the_remaining_steps_and_the_reason() -> None:
 
 async def test_cancelled_rebuild_shows_its_way_back() -> None:
     async with console(ScriptedSession(healthy())) as (app, pilot):
-        plan = Plan("p", "restore", "Restore", "demo", 1, (Step("wait", {}, "stop n2", ""),))
+        plan = Plan("p", "restore", "Restore", "demo", 1, (Step(Wait(), "stop n2", ""),))
         panel = ProgressPanel(plan, threading.Event())
         app.push_screen(panel)
         await shows(app, pilot, "stop n2")
@@ -280,7 +281,7 @@ async def test_cancelled_rebuild_shows_its_way_back() -> None:
         await pilot.press("c")
         await shows(app, pilot, "Going back after this step; the old data is kept")
 
-        undo = replace(plan, id="u", title="undo: Restore", steps=(Step("wait", {}, "start n2", ""),))
+        undo = replace(plan, id="u", title="undo: Restore", steps=(Step(Wait(), "start n2", ""),))
         panel.follow(Progress(0, 1, StepPhase.RUN, "connection lost", is_notice=True, plan=undo))
         await shows(app, pilot, "undo: Restore: running", "▶ start n2", "connection lost")
 

@@ -6,10 +6,11 @@ from etcdtui.errors import UsageError
 from etcdtui.model.notes import effect
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Step, Summary
 from etcdtui.ui.screens.action import InterruptedScreen, ProgressPanel, Review
+from tests.ops.stored_args import step_args
 from tests.ui.pilot import console, feed, shows
 from tests.ui.scripted import ScriptedSession, healthy, interrupted, on_other_hosts
 
-STEP = Step("node.stop", {"node": "n3"}, "stop n3", "docker stop n3", commands=("docker wait n3",))
+STEP = Step(step_args("node.stop", node="n3"), "stop n3", "docker stop n3", commands=("docker wait n3",))
 PLAN = Plan("p", "test", "remove n3", "demo", None, (STEP,), notes=(effect("edit", lines=("+ name: n3",)),))
 
 

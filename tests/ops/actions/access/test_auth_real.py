@@ -16,11 +16,13 @@ from etcdtui.etcd.access import Credentials, Target
 from etcdtui.etcd.errors import explain
 from etcdtui.etcd.rpc.endpoint import Endpoint
 from etcdtui.ops.actions.access.auth import root_step
+from etcdtui.ops.arguments.base import StepArgs
 from etcdtui.ops.engine.executors import EXECUTORS, Context
-from etcdtui.ops.engine.plan import Args, Outcome, Step
+from etcdtui.ops.engine.plan import Outcome, Step
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.session import Session
 from tests.ops.reviews import run
+from tests.ops.stored_args import step_args
 from tests.support.consoles import do, done, ready, session_on
 from tests.support.etcd import EtcdCluster, running
 from tests.support.tools import CURRENT, OLD_TOO
@@ -40,7 +42,7 @@ def cluster(tmp_path: Path, version: str) -> Iterator[EtcdCluster]:
         yield started
 
 
-def _fail(_args: Args, _context: Context) -> str:
+def _fail(_args: StepArgs, _context: Context) -> str:
     raise Refused("it fails")
 
 
@@ -86,7 +88,7 @@ def test_enable_and_disable_authentication(cluster: EtcdCluster, tmp_path: Path,
                 cluster.etcdctl("put", "/app/a", "2", user=user, version=version)
         # A second run changes nothing, so there is nothing to undo.
         plan = session.prepare("auth-enable", None, GIVEN)
-        cut = replace(plan, steps=(*plan.steps, Step("no.such", {}, "fail", "fail")))
+        cut = replace(plan, steps=(*plan.steps, Step(step_args("no.such"), "fail", "fail")))
         failed = run(cut, session, store=session.changes.store, executors=EXECUTORS | {"no.such": _fail})
         assert failed.outcome is Outcome.FAILED
         (left,) = session.interrupted()
@@ -144,7 +146,7 @@ def test_auth_enable_interrupted_by_an_election_has_an_unknown_outcome(
             session.undo(left)
         cluster.etcdctl("auth", "disable", user="root:s3cret of root", version=version)
         resumed = session.resume(left)
-        cut = replace(resumed, steps=(*resumed.steps, Step("no.such", {}, "fail", "fail")))
+        cut = replace(resumed, steps=(*resumed.steps, Step(step_args("no.such"), "fail", "fail")))
         table = EXECUTORS | {"no.such": _fail}
         assert run(cut, session, store=session.changes.store, executors=table).steps_done == 1
         with pytest.raises(CalledProcessError):

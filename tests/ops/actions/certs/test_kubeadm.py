@@ -14,6 +14,7 @@ from etcdtui.providers.certs.kubeadm import KubeadmFile, KubeadmPki
 from etcdtui.providers.parts.reading import Observer
 from tests.model.findings.states import snapshot
 from tests.ops.actions.certs.support import DAY, Authority
+from tests.support.notes import note_lines
 
 
 def plan(expired=(), keys=("ca", "etcd/ca"), lost=(), broken=()):
@@ -42,7 +43,7 @@ def plan(expired=(), keys=("ca", "etcd/ca"), lost=(), broken=()):
 
 
 def nodes_of(plan, verb):
-    return [step.args["node"] for step in plan.steps if step.verb == f"kubeadm.{verb}"]
+    return [step.args.node for step in plan.steps if step.verb == f"kubeadm.{verb}"]
 
 
 def test_broken_control_plane_is_restarted_first():
@@ -64,4 +65,4 @@ def test_plan_waits_for_kubectl_only_if_it_reaches_a_quorum():
     assert nodes_of(plan(lost=(3,)), "kubectl") == ["n1", "n2"]
     alone = plan(lost=(2, 3))
     assert nodes_of(alone, "restart-pods") == ["n1"] and not nodes_of(alone, "kubectl")
-    assert any("kubectl fails until" in line and "n2, n3" in line for line in alone.consequences)
+    assert any("kubectl fails until" in line and "n2, n3" in line for line in note_lines(alone))

@@ -52,7 +52,7 @@ class Store:
         before, result = self.values(), self.session.execute(plan)
         assert result.outcome is Outcome.REFUSED and reason in result.message, result.message
         assert self.values() == before and self.api.lease(self.lease, 20) is not None
-        assert not Path(plan.steps[0].args["file"]).exists() and not self.session.interrupted()
+        assert not Path(plan.steps[0].args.file).exists() and not self.session.interrupted()
 
 
 def warnings(result: Result) -> str:
@@ -170,7 +170,7 @@ def test_expired_lease_is_reported(store: Store) -> None:
     assert result.outcome is Outcome.REFUSED and "has expired" in result.message
     with pytest.raises(AlreadyDone):
         store.plan()
-    command = revoke._from_history(plan.steps[0].args["revision"])
+    command = revoke._from_history(plan.steps[0].args.revision)
     assert str(command) in result.message
     assert run(command.name, *command.arguments, "--endpoints", store.url, *command.flags, "--yes") == 0
     assert store.values() == {b"/a": b"1"}
@@ -198,7 +198,7 @@ def test_lease_without_keys_leaves_no_file_even_with_nospace(store: Store) -> No
     try:
         plan = store.plan()
         assert store.session.execute(plan).outcome is Outcome.DONE
-        assert store.api.lease(store.lease, 20) is None and not Path(plan.steps[0].args["file"]).exists()
+        assert store.api.lease(store.lease, 20) is None and not Path(plan.steps[0].args.file).exists()
     finally:
         for alarm in store.api.alarms(20):
             store.api.alarm_disarm(alarm, 20)

@@ -12,7 +12,7 @@ from etcdtui.model.cluster import Alarm, ClusterState, revision_at, with_revisio
 from etcdtui.model.state.quorum import is_healthy_voter
 from etcdtui.ops.actions.maintenance import actions
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.plan import Check, Plan
+from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.store import StepState, StepStatus, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan, finish_plan
@@ -20,6 +20,7 @@ from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.shared.maintenance.executors import still_compacts
 from tests.model.build import snapshot, up
 from tests.ops.reviews import evaluate
+from tests.ops.stored_args import check_args
 from tests.ops.worlds import PlanningProvider, World, simple, worlds
 
 
@@ -58,18 +59,18 @@ def test_defrag_runs_one_at_a_time_with_the_leader_last(world: World) -> None:
     except EtcdtuiError:
         return
     assert Plan.from_json(json.loads(json.dumps(plan.to_json()))) == plan
-    order = [step.args["member"] for step in plan.steps if step.verb == "member.defrag"]
+    order = [step.args.member for step in plan.steps if step.verb == "member.defrag"]
     voters = {r.member_id for r in world.state.voters if r.reading.answered}
     assert len(order) == len(set(order))
     assert set(order) == voters
     leader = world.state.leader_id
     for number, step in enumerate(plan.steps):
-        if step.args.get("member") != leader or leader is None:
+        if step.args.stored().get("member") != leader or leader is None:
             continue
         assert order[-1] == leader
         before = plan.steps[number - 1]
         others = [r for r in world.state.voters if is_healthy_voter(world.state, r) and r.member_id != leader]
-        assert (before.verb == "leader.move" and before.args["target"] != leader) == bool(others)
+        assert (before.verb == "leader.move" and before.args.target != leader) == bool(others)
 
 
 def test_interrupted_defrag_step_is_repeated_on_resume() -> None:
@@ -94,11 +95,11 @@ def test_interrupted_defrag_step_is_repeated_on_resume() -> None:
 
 def test_defrag_guard_transfers_leadership_and_refuses_a_down_member() -> None:
     shot = simple(3, leader=1)
-    leads = evaluate(Check("defrag-target", {"member": 1}), shot)
+    leads = evaluate(check_args("defrag-target", member=1), shot)
     assert leads.ok
     assert "n1 is the leader: leadership is transferred to n2 first" in leads.reason
-    assert evaluate(Check("defrag-target", {"member": 2}), shot).ok
-    gone = evaluate(Check("defrag-target", {"member": 2}), simple(3, down=(2,)))
+    assert evaluate(check_args("defrag-target", member=2), shot).ok
+    gone = evaluate(check_args("defrag-target", member=2), simple(3, down=(2,)))
     assert (gone.ok, gone.overridable) == (False, False)
 
 

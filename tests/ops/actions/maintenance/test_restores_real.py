@@ -12,6 +12,7 @@ from etcdtui.providers.local.data_dir import LocalArchive
 from etcdtui.providers.offline.data_dir import Disk
 from tests.providers.local.support import etcdctl
 from tests.support.consoles import cluster, console, do, done, prepare, ready
+from tests.support.notes import note_lines
 
 pytestmark = pytest.mark.timeout(150)
 
@@ -23,7 +24,7 @@ def test_snapshot_of_another_cluster_is_restored_only_with_an_override(saved: Pa
         ready(session, 1)
         done(do(session, "stop-node", "n1", override="demo"))
         plan = prepare(session, "restore", options={"snapshot": str(saved)})
-        assert "of another cluster" in plan.consequences[0]
+        assert "of another cluster" in note_lines(plan)[0]
         refused = session.execute(plan)
         assert (refused.outcome, refused.overridable) == (Outcome.REFUSED, True)
         assert "the snapshot is of another cluster" in refused.message

@@ -12,6 +12,7 @@ from etcdtui.ops.registry import ACTIONS
 from etcdtui.providers.base import Provider
 from tests.ops.random_worlds import GrowingProvider, Seat, World
 from tests.ops.reviews import reviewed
+from tests.support.notes import note_lines
 
 
 def with_node(state: ClusterState, number: int, **fields: Any) -> ClusterState:
@@ -53,11 +54,11 @@ def make(
 
 
 def verbs(plan: Plan) -> list[str]:
-    return [f"{s.verb} {s.args.get('node') or ''}".strip() for s in plan.steps]
+    return [f"{s.verb} {s.args.stored().get('node') or ''}".strip() for s in plan.steps]
 
 
 def said(plan: Plan) -> str:
-    return " / ".join(plan.consequences)
+    return " / ".join(note_lines(plan))
 
 
 JOIN = ("wait", "member.add n51", "node.prepare n51", "node.start n51", "wait", "member.promote n51", "wait")

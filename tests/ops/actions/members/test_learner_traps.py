@@ -19,7 +19,7 @@ def test_members_join_as_voters_on_versions_with_the_removed_learner_bug(version
         make("add-member", world(3, version=version), voter=True),
     ):
         added = [step for step in plan.steps if step.verb == "member.add"]
-        assert added and not any(step.args["learner"] for step in added)
+        assert added and not any(step.args.learner for step in added)
         assert "member.promote" not in [step.verb for step in plan.steps]
         assert "once a member that joined as a learner was removed (fixed in 3.6.4)" in said(plan)
     with pytest.raises(UsageError, match=r"fixed in 3\.6\.4\) \(add a voter: --voter\)"):

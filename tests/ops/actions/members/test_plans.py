@@ -14,7 +14,7 @@ from etcdtui.ops.actions.members import steps
 from etcdtui.ops.engine import resume
 from etcdtui.ops.engine.action import Request, prompts
 from etcdtui.ops.engine.executors import EXECUTORS
-from etcdtui.ops.engine.plan import Check, Plan, Step, bind_member
+from etcdtui.ops.engine.plan import Plan, Step, bind_member
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.store import StepState, StepStatus, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan
@@ -26,7 +26,9 @@ from tests.ops.actions.members.planning import BY_ID, JOIN, make, said, verbs, w
 from tests.ops.actions.nodes.planning import Bare
 from tests.ops.random_worlds import GrowingProvider, Seat, World, client, peer
 from tests.ops.reviews import evaluate, live_names, review
+from tests.ops.stored_args import check_args, step_args
 from tests.ops.worlds import shown, simple, stubs
+from tests.support.notes import note_lines
 
 KEYS = {
     "add-member": "a", "promote": "P", "remove-member": "D", "replace-member": "R",
@@ -63,7 +65,7 @@ def test_plans_are_serializable_and_use_registered_names(plan: Plan) -> None:
         assert {g.name for g in step.guards} <= live_names()
         assert step.verify is None or step.verify.name in VERIFICATIONS
         assert step.call
-    assert plan.consequences
+    assert note_lines(plan)
 
 
 # -- joining -------------------------------------------------------------------------------
@@ -73,7 +75,7 @@ def test_member_joins_as_a_learner_with_its_node() -> None:
     plan = make("add-member", world(3))
     assert verbs(plan) == [*JOIN, COMPARE]
     urls = ["http://10.0.0.51:2380"]
-    assert plan.steps[1].args == {"member": None, "peer_urls": urls, "learner": True, "node": "n51"}
+    assert plan.steps[1].args.stored() == {"member": None, "peer_urls": urls, "learner": True, "node": "n51"}
     assert not plan.dangerous
     # At every stage, undo removes the member before it retires the node.
     undo = [s.undo.verb if s.undo else "" for s in plan.steps]
@@ -91,7 +93,7 @@ def test_free_host_and_the_name_of_its_member_can_be_chosen() -> None:
     add = BY_ID["add-member"].plan
     plan = add(Request(world(3), Hosts(), None, {"node": "n52", "name": "etcd-d"}))
     prepared = next(step for step in plan.steps if step.verb == "node.prepare")
-    assert prepared.args == {
+    assert prepared.args.stored() == {
         "member": None, "peer_urls": [peer(52)], "node": "n52",
         "peer_url": peer(52), "client_url": client(52), "member_name": "etcd-d",
     }  # fmt: skip
@@ -111,7 +113,7 @@ def test_free_host_and_the_name_of_its_member_can_be_chosen() -> None:
 
 def added(plan: Plan, member: int) -> Plan:
     """Return the plan after etcd has assigned the new member's ID."""
-    return replace(plan, steps=bind_member(plan.steps, plan.steps[1].args["peer_urls"], member))
+    return replace(plan, steps=bind_member(plan.steps, plan.steps[1].args.stored()["peer_urls"], member))
 
 
 def test_undo_runs_a_shared_undo_step_only_once() -> None:
@@ -148,14 +150,14 @@ def test_repeated_steps_are_undone_in_reverse_order_of_their_first_run() -> None
     data.
     """
     one, two, three = (
-        Step("found.do", {"piece": n}, n, n, undo=Step("found.do", {"piece": f"undo {n}"}, n, n))
+        Step(step_args("found.do", piece=n), n, n, undo=Step(step_args("found.do", piece=f"undo {n}"), n, n))
         for n in ("places", "files", "start")
     )
     plan = replace(make("add-member", world(3)), steps=(one, two, three))
     states = (StepState(StepStatus.DONE), StepState(StepStatus.FAILED), StepState())
     entry = StoredPlan(plan, states, "lab", "paper", store.current(), {}, "", before=(one, two, three))
     back = resume.undo_plan(InterruptedPlan(entry, ""), world(3), "p2")
-    assert [s.args["piece"] for s in back.steps] == ["undo start", "undo files", "undo places"]
+    assert [s.args.piece for s in back.steps] == ["undo start", "undo files", "undo places"]
 
 
 def test_resume_continues_after_a_completed_removal() -> None:
@@ -252,7 +254,7 @@ def test_join_flags_are_shown_for_an_externally_started_member() -> None:
 
 def test_learner_sync_check_passes_when_caught_up_and_fails_if_its_node_exits() -> None:
     seat = {"member": 9, "peer_urls": ["http://10.0.0.9:2380"], "node": "n9"}
-    check = Check("learner-in-sync", seat)
+    check = check_args("learner-in-sync", seat)
     assert (
         run_check(check, world(3, learner=9)).text
         == "n9 is in sync with the leader (raft index 1000 of 1000)"
@@ -336,7 +338,7 @@ def test_failed_member_is_removed_before_another_joins_in_its_place() -> None:
         "member.remove n3", "node.stop n3", "node.set-aside n3", "wait", "member.add n3", "node.prepare n3",
         "node.start n3", "wait", "member.promote n3", "wait", COMPARE,
     ]  # fmt: skip
-    assert plan.steps[4].args["peer_urls"] == ["http://10.0.0.3:2380"]
+    assert plan.steps[4].args.stored()["peer_urls"] == ["http://10.0.0.3:2380"]
     # The others report the dead member as leader until the next election, so no leadership transfer is
     # possible.
     assert verbs(make("replace-member", world(3, 3, leader=3), "n3")) == verbs(plan)
@@ -351,9 +353,9 @@ def test_scale_up_adds_members_one_at_a_time() -> None:
     plan = make("scale", world(1), voters=3)
     assert verbs(plan) == [*JOIN, *(step.replace("51", "52") for step in JOIN), COMPARE]
     assert plan.title == "grow to 3 voters: add n51, n52"
-    assert plan.consequences[0] == "3 voters: quorum 2, failure tolerance 1"
+    assert note_lines(plan)[0] == "3 voters: quorum 2, failure tolerance 1"
     even = make("scale", world(1), voters=2)
-    assert even.consequences[0] == (
+    assert note_lines(even)[0] == (
         "warning: 2 voters: quorum 2, failure tolerance 0: 2 voters tolerate no more failures than 1"
     )
 
@@ -393,9 +395,9 @@ def test_invalid_scale_request_is_refused_with_a_reason(state: ClusterState, vot
 def test_peer_urls_are_changed_and_can_be_changed_back() -> None:
     plan = make("update-peer-urls", world(3), "n2", peer_urls="http://h2:2380")
     update = plan.steps[0]
-    assert update.args == {"member": 2, "peer_urls": ["http://h2:2380"]}
+    assert update.args.stored() == {"member": 2, "peer_urls": ["http://h2:2380"]}
     assert update.undo is not None
-    assert update.undo.args == {"member": 2, "peer_urls": ["http://10.0.0.2:2380"]}
+    assert update.undo.args.stored() == {"member": 2, "peer_urls": ["http://10.0.0.2:2380"]}
     assert "peer URLs in the configuration of n2: http://10.0.0.2:2380" in said(plan)
     refused = [v.reason for v in review(plan, world(3, 3)) if not v.ok]
     assert refused == [
@@ -416,7 +418,7 @@ def test_control_characters_in_member_names_are_sanitized() -> None:
     assert row is not None and row.member is not None
     evil = replace(row, member=replace(row.member, name="\x1b[31mx", peer_urls=("http://\x07:1",)))
     plan = BY_ID["remove-member"].plan(Request(shot, GrowingProvider(), evil, {}, "p1"))
-    texts = (plan.title, *plan.consequences, *(t for s in plan.steps for t in (s.title, s.call)))
+    texts = (plan.title, *note_lines(plan), *(t for s in plan.steps for t in (s.title, s.call)))
     assert not any(ord(c) < 32 for text in texts for c in text)
 
 
@@ -427,7 +429,7 @@ def test_control_characters_in_member_names_are_sanitized() -> None:
 def test_next_member_joins_at_once_only_if_the_proven_voters_are_a_quorum(voters, wanted, holds):
     plan = make("scale", world(voters, version="3.6.17"), voters=wanted)
     checks = [step.verify for step in plan.steps if step.verify and step.verify.name == "joined"]
-    assert [check.args["hold"] for check in checks] == holds
+    assert [check.hold for check in checks] == holds
 
 
 def test_replacing_the_only_member_names_salvage_and_restore() -> None:

@@ -10,6 +10,7 @@ from etcdtui.ops.actions.members.scale import plan_scale
 from etcdtui.ops.arguments.members import SetMinAvailable
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Step
+from tests.ops.stored_args import step_args
 from tests.ops.worlds import OrchestratedProvider, shown, simple
 
 
@@ -30,7 +31,7 @@ class Told(OrchestratedProvider):
 
 
 def step(word: str) -> Step:
-    return Step(word, {}, word, "")
+    return Step(step_args(word), word, "")
 
 
 JOIN = [step("runs"), step("votes")]
@@ -52,12 +53,12 @@ def test_drain_can_never_break_quorum_during_scaling(start: int, end: int) -> No
     kept, voters, running = quorum_of(start), start, start
     undone: list[int] = []
     for event in planned(Told(kept), start, end):
-        if event.is_a(SetMinAvailable):
-            assert event.args["keep"] != kept, "a step that changes nothing"
+        if isinstance(event.args, SetMinAvailable):
+            assert event.args.keep != kept, "a step that changes nothing"
             if event.undo is not None:
-                undone.append(event.undo.args["keep"])
+                undone.append(event.undo.args.keep)
                 assert undone[-1] == kept
-            kept = event.args["keep"]
+            kept = event.args.keep
         running += {"runs": 1, "gone": -1}.get(event.verb, 0)
         voters += {"votes": 1, "removed": -1}.get(event.verb, 0)
         # The pods that survive a drain may include members that do not vote.
@@ -67,11 +68,11 @@ def test_drain_can_never_break_quorum_during_scaling(start: int, end: int) -> No
 
 
 def test_unmanaged_or_already_correct_budget_needs_no_step() -> None:
-    assert [s for s in planned(Told(None), 3, 5) if s.is_a(SetMinAvailable)] == []
-    assert [s.args["keep"] for s in planned(Told(2), 3, 5) if s.is_a(SetMinAvailable)] == [3, 4, 3]
-    assert [s.args["keep"] for s in planned(Told(3), 5, 3) if s.is_a(SetMinAvailable)] == [4, 3, 2]
+    assert [s for s in planned(Told(None), 3, 5) if isinstance(s.args, SetMinAvailable)] == []
+    assert [s.args.keep for s in planned(Told(2), 3, 5) if isinstance(s.args, SetMinAvailable)] == [3, 4, 3]
+    assert [s.args.keep for s in planned(Told(3), 5, 3) if isinstance(s.args, SetMinAvailable)] == [4, 3, 2]
     assert DisruptionBudget(Told(2)).sized_for(3) == []
-    assert [s.args["keep"] for s in DisruptionBudget(Told(1)).sized_for(3)] == [2]
+    assert [s.args.keep for s in DisruptionBudget(Told(1)).sized_for(3)] == [2]
 
 
 class SelfRegistering(Told):
@@ -96,4 +97,4 @@ class SelfRegistering(Told):
 def test_each_removal_expects_the_voter_count_after_the_previous_one() -> None:
     request = Request(simple(4), SelfRegistering(None), None, {"voters": 2})
     guards = [guard for step in plan_scale(request).steps for guard in step.guards]
-    assert [guard.args["voters"] for guard in guards if guard.name == "voters-as-planned"] == [4, 3]
+    assert [guard.voters for guard in guards if guard.name == "voters-as-planned"] == [4, 3]

@@ -20,6 +20,7 @@ from etcdtui.ops.registry import ACTIONS
 from tests.ops.random_worlds import Seat, client, peer
 from tests.ops.reviews import run
 from tests.ops.scripted import Cluster, clock, cluster
+from tests.ops.stored_args import step_args
 from tests.ops.worlds import CLUSTER, answer, picture, simple, url
 
 __all__ = ["clock", "cluster"]
@@ -301,9 +302,9 @@ def test_executor_checks_the_cluster_before_acting(cluster: Cluster, what: str) 
     with reporting_to(lambda text, fraction: None, lambda urls, member: heard.append(member)):
         if isinstance(message, Exception):
             with pytest.raises(type(message), match=str(message)):
-                EXECUTORS[verb](args, cluster)
+                EXECUTORS[verb](step_args(verb, args), cluster)
         else:
-            assert message in StepResult.of(EXECUTORS[verb](args, cluster)).text
+            assert message in StepResult.of(EXECUTORS[verb](step_args(verb, args), cluster)).text
     assert cluster.sent == sent
     assert cluster.clock.now - began == pytest.approx(seconds, abs=0.3)
     known = {seat.id for seat in cluster.world.seats if peer(seat.number) in args.get("peer_urls", ())}
@@ -337,7 +338,7 @@ def test_new_member_id_is_stored_immediately(cluster: Cluster, tmp_path: Path) -
     assert run(plan, cluster, store=store).outcome is FAILED
     kept = store.get(plan.id)
     assert kept is not None
-    new_ids = {step.args["member"] for step in kept.plan.steps if "peer_urls" in step.args}
+    new_ids = {step.args.member for step in kept.plan.steps if "peer_urls" in step.args.stored()}
     assert new_ids == {cluster.seat(51).id}
 
 

@@ -36,7 +36,7 @@ def planned(state: ClusterState, provider: Disks) -> Plan:
 
 
 def order(plan: Plan) -> list[str | None]:
-    return [step.args.get("node") for step in plan.steps]
+    return [step.args.stored().get("node") for step in plan.steps]
 
 
 class Together(OrchestratedProvider):

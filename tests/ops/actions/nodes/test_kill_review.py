@@ -48,9 +48,7 @@ def answer(topic: Topic, size: int = 3, version: str = "3.6.17", manager: str = 
 def test_data_loss_follows_the_known_issues(size: int, version: str, expected: str) -> None:
     assert answer(Topic.LOSS, size, version).startswith(expected)
 
-    refused = {
-        answer.check.name: answer.reason for answer in review(*planned(size, version)) if not answer.ok
-    }
+    refused = {answer.check: answer.reason for answer in review(*planned(size, version)) if not answer.ok}
     assert ("etcdtui stop" in refused.get("version-is-sound", "")) is expected.startswith("possible")
 
 

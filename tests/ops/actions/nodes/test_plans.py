@@ -17,6 +17,7 @@ from etcdtui.providers.base import Provider
 from tests.ops.actions.nodes.planning import Bare
 from tests.ops.reviews import live_names, review
 from tests.ops.worlds import PlanningProvider, answer, member, node, picture, silent, simple, url
+from tests.support.notes import note_lines
 
 BY_ID = {a.id: a for a in ACTIONS}
 NODE_ACTIONS = tuple(a for a in ACTIONS if a.group == "node")
@@ -83,7 +84,7 @@ def test_plans_are_serializable_and_use_registered_names(action: str) -> None:
         assert step.verify is not None and step.verify.name in VERIFICATIONS
         assert step.call
     assert (plan.id, plan.action, plan.cluster_name, plan.cluster_id) == ("p1", action, "lab", 0xC1)
-    assert plan.consequences
+    assert note_lines(plan)
 
 
 @pytest.mark.parametrize(
@@ -126,7 +127,7 @@ def test_move_leader_requires_a_voter_that_is_not_the_leader() -> None:
     leads, other = shot.leader_row, next(r for r in shot.rows if r.member_id != shot.leader_id)
     action = BY_ID["move-leader"]
     plan = action.plan(Request(shot, PlanningProvider(), other, {}, "p1"))
-    assert plan.steps[0].args == {"from": None, "target": other.member_id}
+    assert plan.steps[0].args.stored() == {"from": None, "target": other.member_id}
     assert all(verdict.ok for verdict in review(plan, shot))
     with pytest.raises(UsageError, match="leads already"):
         action.plan(Request(shot, PlanningProvider(), leads))
@@ -137,16 +138,16 @@ def test_move_leader_requires_a_voter_that_is_not_the_leader() -> None:
 
 
 def test_review_warns_when_the_target_is_the_leader() -> None:
-    text = " / ".join(make("stop-node", simple(3), "n1").consequences)
+    text = " / ".join(note_lines(make("stop-node", simple(3), "n1")))
     assert "n1 is the leader: on SIGTERM it transfers leadership" in text
     assert "then 2 of 3 voters healthy, failure tolerance 0" in text
-    text = " / ".join(make("kill-node", simple(3), "n1").consequences)
+    text = " / ".join(note_lines(make("kill-node", simple(3), "n1")))
     assert "writes stop for about a second until a new one is elected" in text
-    assert "no election is needed" in " / ".join(make("kill-node", simple(3), "n2").consequences)
+    assert "no election is needed" in " / ".join(note_lines(make("kill-node", simple(3), "n2")))
 
 
 def test_quorum_loss_is_the_first_consequence() -> None:
-    assert make("stop-node", simple(3, down=(3,)), "n2").consequences[0] == (
+    assert note_lines(make("stop-node", simple(3, down=(3,)), "n2"))[0] == (
         "warning: then the cluster rejects writes"
     )
 
@@ -162,13 +163,13 @@ def test_stop_all_stops_learners_first_and_the_leader_last() -> None:
     listed = (*(member(n) for n in (1, 2, 3)), member(4, learner=True))
     readings = {url(n): answer(n, 2, learner=n == 4) for n in (1, 2, 3, 4)}
     plan = make("stop-all", picture(listed, tuple(node(n) for n in (1, 2, 3, 4)), readings))
-    assert [s.args["node"] for s in plan.steps] == ["n4", "n1", "n3", "n2"]
+    assert [s.args.node for s in plan.steps] == ["n4", "n1", "n3", "n2"]
     assert plan.dangerous
 
 
 def test_start_all_starts_stopped_nodes_and_waits() -> None:
     plan = make("start-all", simple(3, down=(1, 3)))
-    assert [(s.verb, s.args.get("node")) for s in plan.steps] == [
+    assert [(s.verb, s.args.stored().get("node")) for s in plan.steps] == [
         ("node.start", "n1"),
         ("node.start", "n3"),
         ("wait", None),
@@ -178,7 +179,7 @@ def test_start_all_starts_stopped_nodes_and_waits() -> None:
 def test_start_all_leaves_the_node_of_a_removed_member_alone() -> None:
     nodes = (node(1), node(2, RunState.STOPPED), node(9, RunState.STOPPED))
     plan = make("start-all", picture((member(1), member(2)), nodes, {url(1): answer(1), url(2): silent()}))
-    assert [s.args.get("node") for s in plan.steps] == ["n2", None]
+    assert [s.args.stored().get("node") for s in plan.steps] == ["n2", None]
 
 
 def test_control_characters_in_names_are_sanitized() -> None:
@@ -187,4 +188,4 @@ def test_control_characters_in_names_are_sanitized() -> None:
     assert row is not None and row.node is not None and row.member is not None
     evil = replace(row, member=replace(row.member, name="\x1b[31mx"), node=replace(row.node, detail="\x07"))
     plan = BY_ID["stop-node"].plan(Request(snapshot, PlanningProvider(), evil, {}, "p1"))
-    assert not any(ord(c) < 32 for text in (plan.title, *plan.consequences) for c in text)
+    assert not any(ord(c) < 32 for text in (plan.title, *note_lines(plan)) for c in text)

@@ -25,6 +25,7 @@ from tests.ops.worlds import (
     simple,
     url,
 )
+from tests.support.notes import note_lines
 
 ALL_DOWN = simple(3, down=(1, 2, 3))
 
@@ -88,7 +89,7 @@ def test_node_with_the_newest_data_is_started_first(
     # Each node is inspected only once, because that is slow over SSH.
     assert len(site.asked) == len(set(site.asked))
     assert not any(step.guards for step in plan.steps)
-    assert any(says in sentence for sentence in plan.consequences), plan.consequences
+    assert any(says in sentence for sentence in note_lines(plan)), note_lines(plan)
     assert not refusals(plan, state)
 
 
@@ -96,7 +97,7 @@ def test_learner_is_ignored_when_comparing_data() -> None:
     members = (*(member(n) for n in (1, 2, 3)), member(4, learner=True))
     nodes = tuple(node(n, RunState.STOPPED) for n in (1, 2, 3, 4))
     shot = picture(members, nodes, {url(n): silent() for n in (1, 2, 3, 4)})
-    assert "without waiting" in " ".join(planned(shot, Disks(**disks(700, 650, 700, 90))).consequences)
+    assert "without waiting" in " ".join(note_lines(planned(shot, Disks(**disks(700, 650, 700, 90)))))
     # Without a member list, we do not know which members are voters.
     assert order(planned(unlisted(ALL_DOWN), Disks(**disks(100, 90, 700))))[0] == "n3"
     assert planned(ALL_DOWN, Disks(**disks(9, 9, 9))).member_ids == (1, 2, 3)
@@ -117,8 +118,8 @@ def test_start_all_skips_nodes_that_lost_their_data() -> None:
     site = Disks(n1=empty, n2=empty, n3=disk(3, 100))
     plan = planned(ALL_DOWN, site)
     assert order(plan) == ["n3"]
-    assert all(text.startswith("warning: ") for text in plan.consequences[:2])
-    assert [text.removeprefix("warning: ").partition(":")[0] for text in plan.consequences[:3]] == [
+    assert all(text.startswith("warning: ") for text in note_lines(plan)[:2])
+    assert [text.removeprefix("warning: ").partition(":")[0] for text in note_lines(plan)[:3]] == [
         "n1 has lost its data", "n2 has lost its data", "too few members have data to form a quorum",
     ]  # fmt: skip
     plan = planned(ALL_DOWN, Disks(n1=empty, n2=disk(2, 100), n3=disk(3, 100)))
@@ -134,7 +135,7 @@ def test_data_of_a_removed_member_is_ignored() -> None:
     shot = picture((member(1), member(2)), nodes, {url(1): silent(), url(2): silent()})
     plan = planned(shot, Disks(n1=StoredData("/data"), n2=disk(2, 100), n9=disk(9, 900)))
     assert order(plan) == ["n2"]
-    assert any(text.startswith("too few members have data") for text in plan.consequences)
+    assert any(text.startswith("too few members have data") for text in note_lines(plan))
 
 
 @pytest.mark.parametrize(
@@ -175,7 +176,7 @@ def test_pod_data_is_compared_before_starting_all_pods(mode: Mode) -> None:
     (reason,) = refusals(together(ALL_DOWN, Together(**disks(100, 90, 700)), mode), ALL_DOWN)
     assert "n1 lacks 599, n2 lacks 609; recover the quorum from n3" in reason
     plan = together(ALL_DOWN, Together(**disks(100, 700, 700)), mode)
-    assert not refusals(plan, ALL_DOWN) and len(plan.consequences) == 1
+    assert not refusals(plan, ALL_DOWN) and len(note_lines(plan)) == 1
 
 
 @new_and_resumed
@@ -197,7 +198,7 @@ def test_pods_without_a_volume_do_not_start() -> None:
 @new_and_resumed
 def test_pod_must_fit_the_serving_cluster(mode: Mode) -> None:
     state = simple(3, down=(2,))
-    assert len(together(state, Together(n2=disk(2, 100)), mode).consequences) == 1
+    assert len(note_lines(together(state, Together(n2=disk(2, 100)), mode))) == 1
     assert "not checked: the data of n2" in together(state, Together(n2=None), mode).notes[-1].text
     with pytest.raises(GuardRefused, match="which the cluster has removed"):
         together(state, Together(n2=disk(9, 100)), mode)
@@ -220,7 +221,7 @@ def test_reported_status_is_used_if_a_running_members_disk_is_unreadable() -> No
     plan = planned(shot, Disks(n1=None, n2=disk(2, 90), n3=disk(3, 700)))
     # n1 reports raft index 99.
     assert order(plan) == ["n3", None, "n2", None]
-    assert any("n1 lacks 601, n2 lacks 610" in text for text in plan.consequences)
+    assert any("n1 lacks 601, n2 lacks 610" in text for text in note_lines(plan))
 
 
 class Unreadable(Disks):

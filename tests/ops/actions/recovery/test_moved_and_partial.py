@@ -41,7 +41,7 @@ def pairs(state):
 def test_survivor_gets_the_peer_url_at_which_it_listens_now(row, data, running_at, is_moved):
     provider, node = Hosts().having(flags=FLAGS), replace(DOWN.nodes[0], peer_urls=(running_at,))
     moves = steps.move_steps(provider, (row, node), data)
-    assert [step.args_of(UpdateSoleMember) for step in moves] == [UpdateSoleMember("n1", (NEW,))] * is_moved
+    assert [step.args for step in moves] == [UpdateSoleMember("n1", (NEW,))] * is_moved
     assert steps.peer_urls(provider, row, node) == (running_at,)
 
 

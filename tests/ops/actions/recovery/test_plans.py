@@ -13,17 +13,17 @@ from etcdtui.model.state.unfinished import OperationRecord
 from etcdtui.model.waivers import Risk
 from etcdtui.ops.actions.recovery import actions
 from etcdtui.ops.actions.recovery.take_over import plan_take_over
-from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.plan import Check, notes_of
+from etcdtui.ops.engine.action import Request, as_notes
 from etcdtui.ops.shared.recovery.steps import pairs_of
 from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.providers.offline.sole_member import SoleMember
 from tests.ops.reviews import evaluate
+from tests.ops.stored_args import check_args
 from tests.ops.worlds import ManagingProvider, PlanningProvider, simple
 
 
 def test_recovery_is_allowed_only_if_quorum_is_permanently_lost() -> None:
-    gone = Check("quorum-gone", {})
+    gone = check_args("quorum-gone")
     whole = evaluate(gone, simple(3))
     assert (whole.ok, whole.overridable) == (False, False)
     assert "the cluster has its quorum" in whole.reason
@@ -95,5 +95,5 @@ def test_damage_that_hides_entries_of_the_survivor_needs_consent(is_damaged):
 @pytest.mark.parametrize(("tool", "risks"), [("", {Risk.MISSED_EVENTS}), ("etcdutl", set())])
 def test_recovery_that_cannot_raise_the_revision_is_refused(tool, risks):
     request = Request(simple(1, down=(1,)), PlanningProvider())
-    notes = notes_of(actions._sole_member_notes(request, request.state.nodes[0], (), SoleMember(tool), None))
+    notes = as_notes(actions._sole_member_notes(request, request.state.nodes[0], (), SoleMember(tool), None))
     assert {note.risk for note in notes} - {None} == risks

@@ -31,7 +31,10 @@ def lost(state: ClusterState) -> ClusterState:
 
 
 def verbs(plan: Plan) -> list[str]:
-    return [f"{s.verb.split('.')[-1]} {s.args.get('node') or s.args.get('target')}" for s in plan.steps]
+    return [
+        f"{s.verb.split('.')[-1]} {s.args.stored().get('node') or s.args.stored().get('target')}"
+        for s in plan.steps
+    ]
 
 
 class ReleasesProvider(ManagingProvider):

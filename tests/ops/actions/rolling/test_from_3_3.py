@@ -19,6 +19,7 @@ from etcdtui.ops.shared.rolling import version_change
 from etcdtui.providers.settings.node_config import without_tolerated
 from tests.ops.actions.rolling.planning import ReleasesProvider, versions
 from tests.ops.reviews import reviewed
+from tests.support.notes import note_lines
 
 KEYS = ("/network/config",)
 
@@ -45,7 +46,7 @@ def test_v2_api_is_not_turned_off_silently(monkeypatch, keys, overridable):
     plan = upgrade(launch(ETCD_ENABLE_V2=""))
 
     assert [refusal.overridable for refusal in plan.refusals] == overridable
-    text = plan.refusals[0].reason if overridable else plan.consequences[0]
+    text = plan.refusals[0].reason if overridable else note_lines(plan)[0]
     assert "etcdtui settings set enable-v2=true" in text
 
 

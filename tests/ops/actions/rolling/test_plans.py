@@ -10,12 +10,13 @@ from etcdtui.model.cluster import RunState
 from etcdtui.model.state.quorum import transferee
 from etcdtui.ops.actions.rolling import ROLLING_RESTART
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.plan import Check, Plan
+from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.shared.rolling import steps
 from etcdtui.ops.shared.rolling.checks import is_healthy
 from tests.ops.actions.rolling.planning import verbs
 from tests.ops.reviews import evaluate
+from tests.ops.stored_args import check_args
 from tests.ops.worlds import (
     PlanningProvider,
     World,
@@ -28,12 +29,13 @@ from tests.ops.worlds import (
     url,
     worlds,
 )
+from tests.support.notes import note_lines
 
 
 def test_followers_first_and_the_leader_last_after_moving_leadership() -> None:
     plan = ROLLING_RESTART.plan(Request(simple(3, leader=1), PlanningProvider()))
     assert verbs(plan) == ["stop n2", "start n2", "stop n3", "start n3", "move 2", "stop n1", "start n1"]
-    assert "leadership is transferred to n2" in plan.consequences[1]
+    assert "leadership is transferred to n2" in note_lines(plan)[1]
     assert plan.member_ids == (2, 3, 1)
     assert Plan.from_json(plan.to_json()) == plan
     assert all(s.verify is not None for s in plan.steps)
@@ -59,7 +61,7 @@ def test_unhealthy_members_and_learners_come_before_healthy_voters() -> None:
     ]  # fmt: skip
     # n5 may still be down while n4 starts. After n5 has started, all members must be healthy.
     settled = [s.verify for s in plan.steps if s.verb == "node.start"]
-    assert [check.args["apart"] for check in settled if check] == [[4, 5], [5], [], [], [], []]
+    assert [check.stored()["apart"] for check in settled if check] == [[4, 5], [5], [], [], [], []]
 
 
 def test_rolling_restart_needs_a_quorum_a_member_list_and_a_valid_pause() -> None:
@@ -80,7 +82,7 @@ def test_restarting_a_single_member_requires_an_override() -> None:
     verdict = evaluate(plan.steps[0].guards[0], simple(1))
     assert not verdict.ok
     assert verdict.overridable
-    assert "the cluster rejects writes" in plan.consequences[1]
+    assert "the cluster rejects writes" in note_lines(plan)[1]
 
 
 def test_no_node_is_stopped_while_another_is_unhealthy() -> None:
@@ -93,17 +95,17 @@ def test_no_node_is_stopped_while_another_is_unhealthy() -> None:
 
 
 def test_node_is_settled_after_all_members_are_healthy_for_five_seconds() -> None:
-    check = Check("settled", {"node": "n2", "member": 2, "apart": [], "hold": 5.0, "version": None})
+    check = check_args("settled", node="n2", member=2, apart=[], hold=5.0, version=None)
     assert (run_check(check, simple(3)).done, run_check(check, simple(3)).stable_for) == (True, 5.0)
     assert not run_check(check, simple(3, down=(3,))).done
     gone = run_check(check, simple(3, down=(2,)))
     assert (gone.done, gone.lost, gone.stable_for) == (False, True, 3.0)
-    other = run_check(Check("settled", {**check.args, "version": "3.6.1"}), simple(3))
+    other = run_check(check_args("settled", {**check.stored(), "version": "3.6.1"}), simple(3))
     assert (other.lost, other.text) == (True, "n2 runs etcd 3.5.1, not 3.6.1")
 
 
 def test_leadership_moves_only_to_a_healthy_voter_that_is_up_to_date() -> None:
-    guard = Check("leader-target", {"from": 1, "target": 3})
+    guard = check_args("leader-target", {"from": 1, "target": 3})
     assert evaluate(guard, simple(3)).ok
     assert not evaluate(guard, simple(3, down=(3,))).ok
     assert evaluate(guard, simple(3, leader=2)).reason == "n2 leads already"
@@ -132,7 +134,7 @@ def test_no_planned_stop_breaks_the_quorum(world: World) -> None:
         plan = ROLLING_RESTART.plan(Request(world.state, PlanningProvider()))
     except EtcdtuiError:
         return
-    seen = [step.args["node"] for step in plan.steps if step.verb == "node.start"]
+    seen = [step.args.node for step in plan.steps if step.verb == "node.start"]
     assert len(seen) == len(set(seen))
     wells = [is_healthy(world.state, r) for r, _ in steps.plan_order(world.state).pairs]
     assert wells == sorted(wells)
@@ -140,10 +142,10 @@ def test_no_planned_stop_breaks_the_quorum(world: World) -> None:
         if step.verb != "node.stop":
             continue
         # Two nodes are never down at once: every earlier stop has a matching start.
-        stopped = [s.args["node"] for s in plan.steps[:number] if s.verb == "node.stop"]
-        started = [s.args["node"] for s in plan.steps[:number] if s.verb == "node.start"]
+        stopped = [s.args.node for s in plan.steps[:number] if s.verb == "node.stop"]
+        started = [s.args.node for s in plan.steps[:number] if s.verb == "node.start"]
         assert set(stopped) <= set(started)
         if all(evaluate(check, world.state).ok for check in step.guards):
-            lost = {r.member_id for r in world.state.rows if r.node and r.node.name == step.args["node"]}
+            lost = {r.member_id for r in world.state.rows if r.node and r.node.name == step.args.node}
             left = len(world.voting - lost)
             assert left >= world.quorum or not world.voting & lost or len(world.voting) < world.quorum

@@ -12,15 +12,18 @@ from etcdtui.model.cluster import Alarm, ClusterState
 from etcdtui.model.settings.arguments import of_argv
 from etcdtui.model.settings.environment import of_environment
 from etcdtui.ops.actions import rolling as actions
+from etcdtui.ops.arguments.rolling import CancelDowngrade, EnableDowngrade
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS
-from etcdtui.ops.engine.plan import Check, Plan
+from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.verifications import run_check
 from tests.etcd.encoded import HEADER, number, serving, text
 from tests.ops.actions.rolling.planning import Packaged, ReleasesProvider, verbs, versions
 from tests.ops.reviews import evaluate, live_names, planned_by, review
+from tests.ops.stored_args import check_args, step_args
 from tests.ops.worlds import PlanningProvider, simple
+from tests.support.notes import note_lines
 
 
 def test_each_node_is_stopped_switched_and_started_and_the_leader_is_last() -> None:
@@ -32,8 +35,8 @@ def test_each_node_is_stopped_switched_and_started_and_the_leader_is_last() -> N
     assert [s.verb for s in plan.steps[6:]] == [
         "leader.move", "node.stop", "release.switch", "node.start", "wait",
     ]  # fmt: skip
-    assert plan.steps[0].guards[0] == Check("upgrade-gates", {"version": "3.5.1"})
-    assert "can corrupt its data" in plan.consequences[0]
+    assert plan.steps[0].guards[0] == check_args("upgrade-gates", version="3.5.1")
+    assert "can corrupt its data" in note_lines(plan)[0]
     undo = [step.undo.verb for step in plan.steps[:3] if step.undo]
     assert undo == ["node.start", "release.switch", "node.stop"]
     assert Plan.from_json(plan.to_json()) == plan
@@ -42,7 +45,7 @@ def test_each_node_is_stopped_switched_and_started_and_the_leader_is_last() -> N
 def test_partial_upgrade_continues_with_the_remaining_nodes() -> None:
     provider = ReleasesProvider("3.4.23", "3.5.1")
     plan = actions.plan_upgrade(Request(versions("3.4.23", "3.5.1", "3.5.1", leader=2), provider))
-    assert [s.args.get("node") for s in plan.steps[:3]] == ["n1", "n1", "n1"]
+    assert [s.args.stored().get("node") for s in plan.steps[:3]] == ["n1", "n1", "n1"]
     assert len(plan.steps) == 4
 
 
@@ -78,13 +81,13 @@ def test_error_names_the_node_that_cannot_be_switched(options: dict[str, str]) -
 
 
 def test_upgrade_gates_check_health_alarms_and_the_minimum_35_patch() -> None:
-    check = Check("upgrade-gates", {"version": "3.6.4"})
+    check = check_args("upgrade-gates", version="3.6.4")
     good = versions("3.5.32", "3.5.36", "3.5.32")
     assert evaluate(check, good).ok
     # The waiver for an alarm does not cover the defect of an old patch release.
     old = replace(versions(*("3.5.1",) * 3), alarms=(Alarm(2, "NOSPACE"),))
     plan = actions.plan_upgrade(Request(old, ReleasesProvider("3.6.4")))
-    reasons = {answer.check.name: answer.reason for answer in review(plan, old) if not answer.ok}
+    reasons = {answer.check: answer.reason for answer in review(plan, old) if not answer.ok}
     assert reasons == {
         "version-is-sound": "etcd 3.5.1 can be upgraded to 3.6 only through 3.5.32 or newer: "
         "upgrade to that first",
@@ -95,7 +98,7 @@ def test_upgrade_gates_check_health_alarms_and_the_minimum_35_patch() -> None:
     # One gate that cannot be overridden makes the whole verdict non-overridable.
     skips = evaluate(check, replace(versions(*("3.4.23",) * 3), alarms=(Alarm(2, "NOSPACE"),)))
     assert (skips.ok, skips.overridable) == (False, False)
-    assert "not healthy: n3" in evaluate(Check("upgrade-gates", {"version": "3.5.2"}), simple(3, (3,))).reason
+    assert "not healthy: n3" in evaluate(check_args("upgrade-gates", version="3.5.2"), simple(3, (3,))).reason
     assert "upgrade-gates" in live_names()
 
 
@@ -110,7 +113,7 @@ def test_unsupported_settings_are_detected_at_planning() -> None:
     provider.declared = provider.declared[-1:]
     plan = planned_by(actions.plan_upgrade, Request(versions(*("3.5.36",) * 3), provider))
     assert (
-        plan.consequences[0] == "warning: etcd 3.6 ignores settings of n1, n2, n3: proxy (/etc/default/etcd)"
+        note_lines(plan)[0] == "warning: etcd 3.6 ignores settings of n1, n2, n3: proxy (/etc/default/etcd)"
     )
     provider.declared = of_argv(["etcd", "--max-learners", "2"], "etcd.service")
     with pytest.raises(GuardRefused, match=r"^etcd 3\.5 does not start .*: --max-learners \(etcd"):
@@ -142,7 +145,7 @@ def test_setting_that_would_stop_working_is_refused(
         with pytest.raises(GuardRefused, match="ignores these settings, so they would stop working: n1, n2"):
             planned_by(planner, request)
     else:
-        assert "ignores settings of n1, n2" in planned_by(planner, request).consequences[0]
+        assert "ignores settings of n1, n2" in note_lines(planned_by(planner, request))[0]
 
 
 class OlderSite(ReleasesProvider):
@@ -157,7 +160,7 @@ def test_upgrade_can_be_undone_until_the_last_member_is_upgraded() -> None:
     plan = actions.plan_upgrade(Request(versions(*("3.4.23",) * 3), provider))
     back = next(step.undo for step in plan.steps if step.verb == "node.start" and step.undo)
     check = back.guards[0]
-    assert check == Check("way-back", {"version": "3.4.23"})
+    assert check == check_args("way-back", version="3.4.23")
     assert evaluate(check, versions("3.5.1", "3.5.1", "3.4.23")).ok
     moved = evaluate(check, versions(*("3.5.1",) * 3))
     assert (moved.ok, moved.overridable) == (False, False)
@@ -165,10 +168,10 @@ def test_upgrade_can_be_undone_until_the_last_member_is_upgraded() -> None:
     # An unresponsive member may still run the old version and keep the cluster version down.
     assert evaluate(check, simple(3, (3,))).ok
     on: dict[str, Any] = {"downgrade_enabled": True, "downgrade_target_version": "3.5.0"}
-    older = Check("way-back", {"version": "3.5.26"})
+    older = check_args("way-back", version="3.5.26")
     assert evaluate(older, versions(*("3.6.4",) * 3, **on)).ok
     assert not evaluate(older, versions(*("3.6.4",) * 3)).ok
-    assert evaluate(Check("way-back", {"version": "3.5.0"}), versions(*("3.5.1",) * 3)).ok
+    assert evaluate(check_args("way-back", version="3.5.0"), versions(*("3.5.1",) * 3)).ok
 
 
 def test_downgrade_from_36_starts_with_the_downgrade_api() -> None:
@@ -177,7 +180,7 @@ def test_downgrade_from_36_starts_with_the_downgrade_api() -> None:
     assert [s.verb for s in plan.steps[:5]] == [
         "downgrade.validate", "downgrade.enable", "node.stop", "release.switch", "node.start",
     ]  # fmt: skip
-    assert plan.steps[1].args == {"version": "3.5"}
+    assert plan.steps[1].args.stored() == {"version": "3.5"}
     assert plan.steps[1].undo is not None
     assert plan.steps[1].undo.verb == "downgrade.cancel"
     ready = plan.steps[1].verify
@@ -201,8 +204,8 @@ def test_downgrade_to_an_old_34_is_only_possible_during_a_partial_upgrade() -> N
     with pytest.raises(GuardRefused, match=way_out):
         actions.plan_downgrade(Request(versions(*("3.5.1",) * 3), provider))
     plan = actions.plan_downgrade(Request(versions("3.5.1", "3.4.23", "3.5.1", leader=2), provider))
-    assert [s.args.get("node") for s in plan.steps[:6]] == ["n1"] * 3 + ["n3"] * 3
-    assert plan.steps[1].args == {"node": "n1", "version": "3.4.23", "start": True, "member": 1}
+    assert [s.args.stored().get("node") for s in plan.steps[:6]] == ["n1"] * 3 + ["n3"] * 3
+    assert plan.steps[1].args.stored() == {"node": "n1", "version": "3.4.23", "start": True, "member": 1}
     with pytest.raises(UsageError, match="no older etcd is available"):
         actions.plan_downgrade(Request(versions(*("3.4.23",) * 3), provider))
 
@@ -241,13 +244,13 @@ def test_downgrade_that_was_interrupted_is_cancelled_by_an_upgrade() -> None:
     plan = actions.plan_upgrade(Request(begun, provider))
     assert [step.verb for step in plan.steps] == ["downgrade.cancel", "wait"]
     assert plan.steps[0].guards[0].name == "upgrade-gates"
-    assert "cancelled first" in plan.consequences[0]
+    assert "cancelled first" in note_lines(plan)[0]
     plan = actions.plan_upgrade(Request(one_is_back, provider))
     assert [step.verb for step in plan.steps[:4]] == [
         "downgrade.cancel", "node.stop", "release.switch", "node.start",
     ]  # fmt: skip
-    assert plan.steps[1].args["node"] == "n2"
-    assert not run_check(plan.steps[0].verify or Check(""), begun).done
+    assert plan.steps[1].args.node == "n2"
+    assert not run_check(plan.steps[0].verify or check_args(""), begun).done
     # A downgrade to another patch version also cancels it. Continuing the same downgrade does not.
     provider.versions = ("3.5.36", "3.6.16", "3.6.17")
     other = actions.plan_downgrade(Request(begun, provider, options={"version": "3.6.16"}))
@@ -292,16 +295,16 @@ def test_downgrade_requests_are_not_repeated_once_they_took_effect() -> None:
     enable, cancel = EXECUTORS["downgrade.enable"], EXECUTORS["downgrade.cancel"]
     with serving(Downgrade=HEADER + text(2, b"3.6.0")) as (api, server):
         assert "can be downgraded to 3.5" in EXECUTORS["downgrade.validate"](
-            {"version": "3.5"}, OneEndpoint(api, off)
+            step_args("downgrade.validate", version="3.5"), OneEndpoint(api, off)
         )
         assert server.asked["Downgrade"] == text(2, b"3.5")
-        assert enable({"version": "3.5"}, OneEndpoint(api, off)) == "the downgrade to 3.5 is enabled"
+        assert enable(EnableDowngrade("3.5"), OneEndpoint(api, off)) == "the downgrade to 3.5 is enabled"
         assert server.asked["Downgrade"] == number(1, 1) + text(2, b"3.5")
         server.asked.clear()
-        assert "enabled already" in enable({"version": "3.5"}, OneEndpoint(api, on))
+        assert "enabled already" in enable(EnableDowngrade("3.5"), OneEndpoint(api, on))
         with pytest.raises(Refused, match=r"a downgrade to 3\.4\.0 is enabled"):
-            enable({"version": "3.5"}, OneEndpoint(api, other))
-        assert cancel({}, OneEndpoint(api, off)) == "no downgrade is enabled"
+            enable(EnableDowngrade("3.5"), OneEndpoint(api, other))
+        assert cancel(CancelDowngrade(), OneEndpoint(api, off)) == "no downgrade is enabled"
         assert not server.asked
-        assert cancel({}, OneEndpoint(api, on)) == "the downgrade is cancelled"
+        assert cancel(CancelDowngrade(), OneEndpoint(api, on)) == "the downgrade is cancelled"
         assert server.asked["Downgrade"] == number(1, 2)

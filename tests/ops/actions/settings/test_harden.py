@@ -13,6 +13,7 @@ from etcdtui.providers.settings.node_files import FileEdit
 from tests.ops.reviews import evaluate
 from tests.ops.shared.nodes.disks import never_started
 from tests.ops.worlds import ManagingProvider, simple
+from tests.support.notes import note_lines
 
 
 class Hosts(ManagingProvider):
@@ -33,7 +34,7 @@ class Hosts(ManagingProvider):
 def test_member_that_has_not_joined_keeps_its_member_list():
     plan = plan_harden(Request(never_started(simple(3, down=(3,))), Hosts()))
     assert plan.title == "harden n1, n2"
-    assert "n3 may still need its initial-cluster" in plan.consequences[0]
+    assert "n3 may still need its initial-cluster" in note_lines(plan)[0]
     assert plan.notes[0].topic is Topic.INCOMPLETE
 
 

@@ -27,6 +27,6 @@ def test_move_needs_a_waiver_if_kubernetes_may_use_the_address(keys, down, is_re
     (host,) = hosts_of([state.rows[0].endpoint])
     facts.arguments.return_value = EndpointsStay(("n1", "n2", "n3"), {host: "10.0.1.1"})
 
-    names = [answer.check.name for answer in check_endpoints_stay(facts)]
+    names = [answer.check for answer in check_endpoints_stay(facts)]
 
     assert names == (["clients-keep-access"] if is_refused else [])

@@ -12,9 +12,9 @@ from etcdtui.ops.actions.undelete import plan
 from etcdtui.ops.actions.undelete.chosen import ChosenKey, ChosenKeys, Position
 from etcdtui.ops.arguments.backups import UndeleteKeys
 from etcdtui.ops.engine.executors import Context
-from etcdtui.ops.engine.plan import Check
 from tests.ops.actions.rolling.planning import says
 from tests.ops.reviews import evaluate
+from tests.ops.stored_args import check_args
 from tests.ops.worlds import simple
 
 
@@ -142,5 +142,5 @@ QUOTA = {"db_size": 900, "db_size_in_use": 500, "db_size_quota": 1000}
 def test_keys_that_would_fill_the_database_need_an_override(
     status: dict[str, int | None], size: int, fits: bool
 ) -> None:
-    verdict = evaluate(Check("undelete-fits", {"bytes": size}), says(simple(3), **status))
+    verdict = evaluate(check_args("undelete-fits", bytes=size), says(simple(3), **status))
     assert (verdict.ok, verdict.overridable) == (fits, not fits)

@@ -17,6 +17,7 @@ from etcdtui.ops.shared.keys.compare import OldValueSource
 from tests.ops.actions.undelete.objects import JOB, SHOP, WEB
 from tests.ops.actions.undelete.store import Store, stored
 from tests.ops.worlds import PlanningProvider, simple
+from tests.support.notes import note_lines
 
 THEN = Store({"/app/a": b"1", "/app/b": b""})
 
@@ -37,7 +38,7 @@ def test_values_are_kept_while_the_plan_can_be_resumed(tmp_path):
     reopened = ChosenKeys("p2")
     assert [chosen[:3] for chosen in reopened.next_batch()] == [(b"/app/a", b"1", 0), (b"/app/b", b"", 0)]
     reopened.close()
-    assert plan.steps[0].guards[0].args == {"grows": True}
+    assert plan.steps[0].guards[0].stored() == {"grows": True}
     plans.begin(plan, "lab", "paper")
     discard("p2", plans)
     assert value_files() == ["p2"]
@@ -48,7 +49,7 @@ def test_values_are_kept_while_the_plan_can_be_resumed(tmp_path):
 
 def test_risks_are_at_the_top_of_the_review(tmp_path):
     plan = planned(PlanStore(tmp_path), Store(), Store({SHOP: stored(), JOB: stored("Job")}), b"/")
-    assert plan.consequences[0] == "RISK: Jobs that will run again: jobs shop/migrate"
+    assert note_lines(plan)[0] == "RISK: Jobs that will run again: jobs shop/migrate"
 
 
 def risks_of(tmp_path, store, source=None, **options):

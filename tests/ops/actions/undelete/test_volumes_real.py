@@ -11,6 +11,7 @@ from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.providers.endpoints import target
 from tests.cli.commands.runs import run
 from tests.ops.actions.undelete.store import claim, stored, volume
+from tests.ops.stored_args import step_args
 from tests.support.etcd import running
 
 CLAIM, VOLUME = b"/registry/persistentvolumeclaims/shop/data", b"/registry/persistentvolumes/pv"
@@ -87,7 +88,7 @@ def test_plan_of_the_first_file_format_writes_the_claim_first(api, is_claim_recr
     if is_claim_recreated:
         api.put(CLAIM, claim("c2"), 20)
     monkeypatch.setattr(plan, "voter", lambda _context: api)
-    result = EXECUTORS["keys.undelete"]({"chosen": "old", "keys": len(rows)}, None)
+    result = EXECUTORS["keys.undelete"](step_args("keys.undelete", chosen="old", keys=len(rows)), None)
     if is_claim_recreated:
         assert api.get(VOLUME, 20) is None
         assert "missing or was recreated: persistentvolumes pv" in result.text

@@ -15,10 +15,11 @@ from etcdtui.ops.shared.clients.dependent_plans import with_dependents
 from tests.ops.engine.timing import planned
 from tests.ops.reviews import run
 from tests.ops.scripted import Signal, clock, cluster
+from tests.ops.stored_args import step_args
 
 __all__ = ["clock", "cluster"]
 
-CHANGE = Plan("p1", "note", "change something", "lab", None, (Step("change", {}, "change", "call"),))
+CHANGE = Plan("p1", "note", "change something", "lab", None, (Step(step_args("change"), "change", "call"),))
 NOSPACE = Refused("full", details="etcdserver: mvcc: database space exceeded")
 
 

@@ -5,6 +5,7 @@ import pytest
 from etcdtui.errors import ProviderError
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.safety.split_brain import stop_foreign_nodes
+from tests.ops.stored_args import step_args
 from tests.ops.worlds import OrchestratedProvider, answer, member, node, picture, url
 
 
@@ -21,7 +22,7 @@ def check(provider, verb, reported, planned, founds=None):
     readings = {url(n): answer(n, cluster=reported[n - 1]) for n in numbers}
     state = picture(tuple(map(member, numbers)), tuple(map(node, numbers)), readings)
     plan = Plan(
-        "id", "action", "title", "test", planned, (Step(verb, {"node": "n2"}, "", ""),), founds=founds
+        "id", "action", "title", "test", planned, (Step(step_args(verb, node="n2"), "", ""),), founds=founds
     )
     return stop_foreign_nodes(provider, plan, 1, state)
 

@@ -19,6 +19,7 @@ from etcdtui.providers.ssh.host.detect.detection import DetectedService, Service
 from etcdtui.providers.ssh.host.detect.probe import ProbedProcess, ProbeResult
 from etcdtui.providers.ssh.host.host import Detection
 from etcdtui.providers.ssh.host.service.start_method import start_method
+from tests.ops.stored_args import step_args
 
 ARGV = ("/opt/etcd", "--name=n1", "--data-dir=/srv/a")
 
@@ -74,7 +75,7 @@ SET_QUOTA = step(Reconfigure("n1", Restart.STOPPED, "b", (), ("f",), settings={"
 REVERT = step(Reconfigure("n1", Restart.STOPPED, "b", (), ("f",), undo=True))
 SWITCH = step(SwitchVersion("n1", "3.6.0"))
 INSTALL = step(RestartWithVersion("n1", "3.6.0", command="apt-get install etcd"))
-PREPARE = Step(PrepareNode.verb, {"node": "n1"}, "", "")
+PREPARE = Step(step_args(PrepareNode.verb, node="n1"), "", "")
 OTHER_BINARY = process(argv=("/new/etcd", *ARGV[1:]))
 
 
@@ -175,7 +176,7 @@ def test_failed_switch_falls_back_to_the_start_that_follows_it():
 
 
 def test_bootstrap_starts_the_service_that_it_has_written():
-    announce(restart(None, Step(RunBootstrapStep.verb, {}, "", "")), 1, unit())
+    announce(restart(None, Step(step_args(RunBootstrapStep.verb), "", "")), 1, unit())
 
 
 @pytest.mark.parametrize(("stored", "warnings"), [(None, 0), (process(), 0), (unit(), 1)])

@@ -24,7 +24,7 @@ def test_history_stays_unless_the_login_may_also_defragment(tmp_path):
             with session(login) as limited:
                 ready(limited, 1)
                 plan = prepare(limited, "free-space", options={"before_alarm": True})
-                assert [refusal.check.name for refusal in plan.refusals] == ["root-role"]
+                assert [refusal.check for refusal in plan.refusals] == ["root-role"]
                 assert do(limited, "free-space", override="lab", before_alarm=True).outcome is Outcome.REFUSED
         assert "1" in cluster.etcdctl("--user=root:r", "get", "k", "--rev=2", version="3.4")
 

@@ -10,15 +10,16 @@ from etcdtui.errors import NodeError, ProviderError, StepCancelled
 from etcdtui.model.state.dependents import Dependent, Readiness
 from etcdtui.ops.arguments.cluster import ResetDependents, WaitForDependents
 from etcdtui.ops.engine.executors import cancellable_by, execute
-from etcdtui.ops.engine.plan import Check, Plan, Step
+from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.review import warnings_of
 from etcdtui.ops.shared.clients import dependents
 from etcdtui.ops.shared.clients.dependent_plans import with_dependents
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.parts.hosts import ControlPlanes
 from tests.ops.scripted import Clock
-from tests.ops.stored_args import stored_args
+from tests.ops.stored_args import check_args, step_args
 from tests.ops.worlds import simple, stubs
+from tests.support.notes import note_lines
 
 READY = Dependent("api", "n1", Readiness.READY, run="1", can_restart=True)
 STARTING = replace(READY, readiness=Readiness.NOT_READY, detail="starting")
@@ -54,7 +55,7 @@ class Provider(stubs(ControlPlanes)):
 def steps_of(text):
     words = (step.split() for step in text.split(", "))
     return tuple(
-        Step(verb, stored_args(verb, node=node, restart="".join(mode)), "", "") for verb, node, *mode in words
+        Step(step_args(verb, node=node, restart="".join(mode)), "", "") for verb, node, *mode in words
     )
 
 
@@ -64,12 +65,12 @@ def plan_of(text, **fields):
 
 def outline(plan):
     def describe(step):
-        if step.is_a(WaitForDependents):
-            return " ".join(("WAIT", *(entry["node"] for entry in step.args["dependents"])))
+        if isinstance(step.args, WaitForDependents):
+            return " ".join(("WAIT", *(entry.node for entry in step.args.dependents)))
         return (
             "RESET"
-            if step.is_a(ResetDependents)
-            else f"{step.verb} {step.node} {step.args['restart']}".strip()
+            if isinstance(step.args, ResetDependents)
+            else f"{step.verb} {step.node} {getattr(step.args, 'restart', '')}".strip()
         )
 
     return ", ".join(map(describe, plan.steps))
@@ -115,7 +116,7 @@ def test_start_that_restores_the_quorum_waits_for_all_running_nodes():
     ],
 )
 def test_resumed_plan_gets_the_missing_steps(done, rest, expected):
-    guards = (Check("quorum-after-loss"),)
+    guards = (check_args("quorum-after-loss"),)
     plan = replace(plan_of(rest), steps=(replace(steps_of(rest)[0], guards=guards),))
     plan = with_dependents(plan, Provider(), simple(), steps_of(done))
     assert (outline(plan), plan.steps[0].guards) == (expected, guards)
@@ -131,7 +132,7 @@ def test_restart_that_etcdtui_cannot_do_is_left_to_the_operator():
     provider = Provider(lambda _: replace(READY, can_restart=False))
     plan = with_dependents(plan_of("node.restore n1, node.start n1"), provider, simple(1))
     assert "RESET" not in outline(plan)
-    assert plan.consequences[0].startswith("next: restart api on n1")
+    assert note_lines(plan)[0].startswith("next: restart api on n1")
 
 
 def run(step, provider, state=None):

@@ -8,6 +8,7 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.recovery import ArchiveData
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Step
 from etcdtui.ops.shared.copies.lost_writes import GivenUp, describe_loss, final_loss
+from tests.ops.stored_args import step_args
 
 SAVED = 100
 NONE = GivenUp(Proof.ALL_KEYS, SAVED, 200)
@@ -48,7 +49,7 @@ def test_revisions_of_another_cluster_count_nothing():
 
 
 def test_archive_that_was_not_compared_is_a_gap_but_an_empty_node_is_not():
-    steps = tuple(Step(ArchiveData.verb, {"node": node}, "archive", "") for node in ("n1", "n2"))
+    steps = tuple(Step(step_args(ArchiveData.verb, node=node), "archive", "") for node in ("n1", "n2"))
 
     def loss(archive_of_n2, action="restore"):
         results = (StepResult("", archive="/old"), StepResult("", archive=archive_of_n2))

@@ -108,7 +108,7 @@ def test_removal_of_a_lost_host_says_how_to_keep_it_from_returning(distribution)
     members = [member(1), member(2), member(3, name="cp-3-5f3a09c1")]
     state = cluster(distribution, lost=[3], members=members)
     made = plan(state, "remove-member", "n3")
-    assert [answer.check.name for answer in review(made, state) if not answer.ok] == ["quorum-gone"]
+    assert [answer.check for answer in review(made, state) if not answer.ok] == ["quorum-gone"]
     assert "systemctl disable own.service" in texts(made, NoteKind.TASK)
     kubectl = f"'{ROOT}/bin/kubectl'" if distribution is Distribution.RKE2 else "kubectl"
     delete = f"`{kubectl} --kubeconfig '{ROOT}/server/cred/admin.kubeconfig' delete node cp-3`"

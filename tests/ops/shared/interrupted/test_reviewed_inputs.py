@@ -13,16 +13,16 @@ from etcdtui.ops.arguments.recovery import CheckSnapshot, CopyData
 from etcdtui.ops.arguments.rolling import InstallVersion
 from etcdtui.ops.engine.action import Kind, values
 from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.engine.plan_migration import saved_plan
 from etcdtui.ops.engine.records.store import StepState, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.registry import ACTIONS, find_action
 from etcdtui.ops.shared.interrupted.reviewed_inputs import (
     find_unreviewed,
     options_to_continue,
-    reviewed_options,
 )
 from tests.ops.engine.interrupted import ENDED, UP, node
-from tests.ops.stored_args import stored_args
+from tests.ops.stored_args import step_args
 
 HOSTS = SimpleNamespace(host_access=object())
 
@@ -49,7 +49,7 @@ def supplied(fingerprint):
 
 
 def removal(member):
-    return Step("member.remove", stored_args("member.remove", member=member, peer_urls=[]), "", "")
+    return Step(step_args("member.remove", member=member, peer_urls=[]), "", "")
 
 
 def cleanup(*paths):
@@ -87,7 +87,7 @@ def test_every_path_option_is_made_absolute(tmp_path, monkeypatch):
 )
 def test_relative_path_of_an_earlier_release_is_taken_from_its_steps(name, typed, args, path):
     plan = plan_of("test", [args], {name: typed})
-    assert reviewed_options(plan, plan.steps) == {name: path}
+    assert saved_plan({"format": 5, "plan": plan.to_json()})["options"] == {name: path}
 
 
 @pytest.mark.parametrize(

@@ -29,6 +29,7 @@ from tests.ops.shared.nodes.disks import (
     never_started,
     unlisted,
 )
+from tests.ops.stored_args import step_args
 from tests.ops.worlds import CLUSTER, PlanningProvider, simple
 
 
@@ -243,7 +244,7 @@ def test_data_of_another_cluster_or_member_is_not_moved(
     verb: str, held: StoredData | None, state: ClusterState, fields: dict[str, Any], problem: str
 ) -> None:
     plan = Plan("p1", "test", "test", "lab", CLUSTER, (), **fields)
-    result = foreign_data(Disks(n1=held), plan, Step(verb, {"node": "n1", "member": 1}, "", ""), state)
+    result = foreign_data(Disks(n1=held), plan, Step(step_args(verb, node="n1", member=1), "", ""), state)
     assert result.startswith(problem) and bool(result) == bool(problem), result
 
 

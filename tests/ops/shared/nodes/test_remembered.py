@@ -14,10 +14,12 @@ from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.preconditions import Facts, review
 from etcdtui.ops.engine.review import summary
-from etcdtui.ops.preconditions import all_preconditions
+from etcdtui.ops.preconditions import PRECONDITIONS
 from etcdtui.providers.parts.hosts import LastUse
 from tests.model.state.states import seen
 from tests.ops.actions.members.planning import with_node
+from tests.ops.stored_args import step_args
+from tests.support.notes import note_lines
 
 
 def reviewed(changed=(), age=3 * 3600, missing=(), more_steps=()):
@@ -34,7 +36,7 @@ def reviewed(changed=(), age=3 * 3600, missing=(), more_steps=()):
     )
     state = with_node(seen(3, down=(3,)), 3, remembered_at=age and time.time() - age)
     plan = Plan("p", "start-node", "", "lab", 1, (*more_steps, Step.of(StartNode("n3"), "", "")))
-    table = [entry for entry in all_preconditions() if entry.name == "remembered-command"]
+    table = [entry for entry in PRECONDITIONS if entry.name == "remembered-command"]
     request = SimpleNamespace(state=state, provider=SimpleNamespace(host_access=hosts), reader=object())
     return review(table, Facts(plan, plan.steps, request))
 
@@ -56,7 +58,9 @@ def test_start_needs_a_flag_only_if_the_log_may_contradict_the_command(changed, 
     assert list(map(flag_for, reviewed(changed).refusals)) == flags
 
 
-@pytest.mark.parametrize("more_steps", [(), (Step(RestoreNode.verb, {}, "", ""),)], ids=["start", "restore"])
+@pytest.mark.parametrize(
+    "more_steps", [(), (Step(step_args(RestoreNode.verb), "", ""),)], ids=["start", "restore"]
+)
 def test_start_without_secrets_needs_a_waiver(more_steps):
     (refusal,) = reviewed(missing=("GOPROXY",), more_steps=more_steps).refusals
     assert flag_for(refusal) == "--waive" and "without GOPROXY" in refusal.reason
@@ -67,4 +71,4 @@ def test_review_gives_the_age_of_the_command():
     plan = replace(plan, notes=(*(effect(f"note {n}") for n in range(5)), *plan.notes))
     brief = [remark.text for remark in summary(plan, ()) if not remark.is_detail]
     assert "remembered command of n3: last seen running 3h00m ago" in brief
-    assert not reviewed(NodeError("never asked"), age=None).consequences
+    assert not note_lines(reviewed(NodeError("never asked"), age=None))

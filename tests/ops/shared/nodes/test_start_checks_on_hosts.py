@@ -35,6 +35,7 @@ from tests.ops.shared.nodes.disks import (
     never_started,
     unlisted,
 )
+from tests.ops.stored_args import step_args
 from tests.ops.worlds import (
     CLUSTER,
     ManagingProvider,
@@ -47,6 +48,7 @@ from tests.ops.worlds import (
     simple,
     url,
 )
+from tests.support.notes import note_lines
 
 
 def healthy(**more):
@@ -193,7 +195,7 @@ def test_host_is_inspected_fully_only_if_its_cluster_id_is_foreign(
     monkeypatch.setattr(node_data, "stored_cluster_id", lambda data: data.cluster_id)
     provider = Hosts(n1=replace(full(1), cluster_id=cluster_id))
     plan = Plan("p1", "test", "test", "lab", CLUSTER, (), clusters=clusters)
-    step = Step("data.shelve", {"node": "n1"}, "", "")
+    step = Step(step_args("data.shelve", node="n1"), "", "")
     assert (bool(foreign_data(provider, plan, step, ALL_DOWN)), provider.asked) == (is_refused, inspected)
     assert not foreign_data(ManagingProvider(), plan, step, ALL_DOWN)
 
@@ -210,7 +212,7 @@ def test_host_is_inspected_fully_only_if_its_cluster_id_is_foreign(
 def test_start_all_leaves_out_a_node_whose_kubelet_fails(broken, empty, started, last_word):
     plan = planned(ALL_DOWN, healthy(**dict.fromkeys(empty, EMPTY)).having(broken_kubelets=broken))
     assert order(plan) == started
-    assert last_word in " ".join(plan.consequences)
+    assert last_word in " ".join(note_lines(plan))
 
 
 def test_start_all_counts_the_running_nodes_for_the_quorum():
@@ -240,7 +242,7 @@ def test_start_all_advises_a_replacement_only_if_a_member_has_its_latest_data(st
 
 def test_start_all_puts_the_guard_against_a_stale_leader_before_the_first_start():
     plan = planned(ALL_DOWN, Disks(**disks(100, 90, 700, term=4)))
-    assert [guard.args["loses_data"] for guard in plan.steps[0].guards] == [True]
+    assert [guard.loses_data for guard in plan.steps[0].guards] == [True]
     assert len({step.node for step in plan.steps if step.node}) == 3
 
 

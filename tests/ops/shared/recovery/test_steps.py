@@ -16,10 +16,10 @@ from etcdtui.model.findings.rules import manual_of
 from etcdtui.model.notes import NoteKind, StepResult, Topic
 from etcdtui.model.waivers import Risk
 from etcdtui.ops.actions.recovery import actions
+from etcdtui.ops.arguments.base import CheckArgs
 from etcdtui.ops.arguments.recovery import REVISION_BUMP
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS, Context
-from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.records import last_seen
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.shared.planners.choice import planner_for
@@ -39,12 +39,13 @@ from tests.ops.actions.rolling.planning import says
 from tests.ops.random_worlds import peer
 from tests.ops.reviews import evaluate
 from tests.ops.shared.nodes.disks import EMPTY, Disks, Hosts, full
+from tests.ops.stored_args import check_args, step_args
 from tests.ops.worlds import CLUSTER, ManagingProvider, OrchestratedProvider, PlanningProvider, stubs
 
 STOPPED, FAILED, UNKNOWN = RunState.STOPPED, RunState.FAILED, RunState.UNKNOWN
 DOWN = seen(3, down=(1, 2, 3))
 ALONE = seen(1)
-GONE = Check("quorum-gone")
+GONE = check_args("quorum-gone")
 
 
 def hidden(state: ClusterState, *numbers: int) -> ClusterState:
@@ -54,20 +55,21 @@ def hidden(state: ClusterState, *numbers: int) -> ClusterState:
     return state
 
 
-def new(members: int, cluster_id: int = CLUSTER) -> Check:
-    return Check("cluster-founded", {"cluster_id": cluster_id, "members": members})
+def new(members: int, cluster_id: int = CLUSTER) -> CheckArgs:
+    return check_args("cluster-founded", cluster_id=cluster_id, members=members)
 
 
-def running(*names: str) -> Check:
-    return Check("nodes-run", {"nodes": list(names)})
+def running(*names: str) -> CheckArgs:
+    return check_args("nodes-run", nodes=list(names))
 
 
 @pytest.mark.parametrize(
     ("check", "state", "found", "text"),
     [
-        (Check("nodes-stopped"), DOWN, (True, False, 0), "3 nodes are stopped"),
-        (Check("nodes-stopped"), with_node(DOWN, 2, run_state=FAILED), (False, False, 0), "n2 is failed"),
-        (Check("nodes-stopped"), with_node(seen(3, down=(1, 2)), 3, run_state=STOPPED),
+        (check_args("nodes-stopped"), DOWN, (True, False, 0), "3 nodes are stopped"),
+        (check_args("nodes-stopped"), with_node(DOWN, 2, run_state=FAILED),
+         (False, False, 0), "n2 is failed"),
+        (check_args("nodes-stopped"), with_node(seen(3, down=(1, 2)), 3, run_state=STOPPED),
          (False, False, 0), "n3 still answers"),
         (running("n1", "n2"), seen(3), (True, False, 1), "2 nodes run"),
         (running("n1", "n2"), seen(3, down=(2,)), (False, False, 0), "n2 is stopped"),
@@ -78,19 +80,19 @@ def running(*names: str) -> Check:
         (new(2), seen(3, down=(3,)), (False, False, 0), "the new cluster c1"),
         (new(3, 7), seen(3), (False, False, 0), "cluster 7 does not answer yet"),
         (new(3), DOWN, (False, False, 0), "cluster c1 does not answer yet"),
-        (Check("alone", {"node": "n1"}), ALONE, (True, False, 0), "n1 is the only member and serves clients"),
-        (Check("alone", {"node": "n1"}), seen(1, leader=0), (False, False, 0), "n1 is the only member"),
-        (Check("alone", {"node": "n1"}), seen(3), (False, False, 0), "the member list still has 3 members"),
-        (Check("alone", {"node": "n1"}), seen(1, denied=(1,)), (False, False, 0), "n1 does not answer yet:"),
-        (Check("alone", {"node": "n1"}), with_node(DOWN, 1, run_state=FAILED, detail="exited with 2"),
+        (check_args("alone", node="n1"), ALONE, (True, False, 0), "n1 is the only member and serves clients"),
+        (check_args("alone", node="n1"), seen(1, leader=0), (False, False, 0), "n1 is the only member"),
+        (check_args("alone", node="n1"), seen(3), (False, False, 0), "the member list still has 3 members"),
+        (check_args("alone", node="n1"), seen(1, denied=(1,)), (False, False, 0), "n1 does not answer yet:"),
+        (check_args("alone", node="n1"), with_node(DOWN, 1, run_state=FAILED, detail="exited with 2"),
          (False, True, 3), "n1 is failed: exited with 2"),
         # The node was started externally, and the provider has not noticed yet.
-        (Check("alone", {"node": "n1"}), with_node(ALONE, 1, run_state=STOPPED), (True, False, 0), "n1 is"),
-        (Check("alone", {"node": "n7"}), ALONE, (False, False, 0), "n7 does not answer yet"),
+        (check_args("alone", node="n1"), with_node(ALONE, 1, run_state=STOPPED), (True, False, 0), "n1 is"),
+        (check_args("alone", node="n7"), ALONE, (False, False, 0), "n7 does not answer yet"),
     ],
 )  # fmt: skip
 def test_recovery_verification_results(
-    check: Check, state: ClusterState, found: tuple[bool, bool, float], text: str
+    check: CheckArgs, state: ClusterState, found: tuple[bool, bool, float], text: str
 ) -> None:
     result = run_check(check, state)
     assert (result.done, result.lost, result.stable_for) == found, result.text
@@ -126,11 +128,11 @@ def test_quorum_gone_guard_reports_why_the_member_list_is_unknown() -> None:
 def test_quorum_gone_guard_ignores_nodes_with_rolled_back_data() -> None:
     """Starting those nodes would elect a leader that lacks acknowledged writes."""
     one = seen(3, down=(2, 3))
-    assert evaluate(Check("quorum-gone", {"old": ["n2"]}), one).reason.startswith("starting n3 may restore")
-    assert evaluate(Check("quorum-gone", {"old": ["n2", "n3"]}), one).ok
+    assert evaluate(check_args("quorum-gone", old=["n2"]), one).reason.startswith("starting n3 may restore")
+    assert evaluate(check_args("quorum-gone", old=["n2", "n3"]), one).ok
     five = hidden(seen(5, down=(2, 3, 4, 5)), 5)
-    assert evaluate(Check("quorum-gone", {"old": ["n2", "n3", "n4"]}), five).ok
-    assert not evaluate(Check("quorum-gone", {"old": ["n2", "n3"]}), five).ok
+    assert evaluate(check_args("quorum-gone", old=["n2", "n3", "n4"]), five).ok
+    assert not evaluate(check_args("quorum-gone", old=["n2", "n3"]), five).ok
 
 
 def test_recovery_is_not_advised_for_hosts_that_are_only_unreachable() -> None:
@@ -285,16 +287,16 @@ def test_peer_urls_come_from_the_member_or_else_from_its_node() -> None:
 def test_stop_steps_put_the_leader_last_and_can_be_undone() -> None:
     shot = with_node(seen(4, down=(3,)), 2, run_state=RunState.FROZEN)
     stops = planner_for(PlanningProvider()).stop_for_rebuild(steps.pairs_of(asked(shot)))
-    assert [step.args["node"] for step in stops] == ["n2", "n4", "n1"]
+    assert [step.args.node for step in stops] == ["n2", "n4", "n1"]
     undo = [step.undo for step in stops if step.undo is not None]
-    assert [step.args["node"] for step in undo] == ["n2", "n4", "n1"]
+    assert [step.args.node for step in undo] == ["n2", "n4", "n1"]
     starts = planner_for(PlanningProvider()).start_rebuilt(steps.pairs_of(asked(shot)), "token")
-    assert [(s.args["node"], s.undo.verb if s.undo else "") for s in starts] == [
+    assert [(s.args.node, s.undo.verb if s.undo else "") for s in starts] == [
         (f"n{n}", "node.stop") for n in (1, 2, 3, 4)
     ]
     assert {(step.guards, step.verify and step.verify.name) for step in starts} == {((), "node-run-state")}
     unknown = [(None, node) for node in shot.nodes]
-    assert [s.args["node"] for s in planner_for(PlanningProvider()).stop_for_rebuild(unknown)] == [
+    assert [s.args.node for s in planner_for(PlanningProvider()).stop_for_rebuild(unknown)] == [
         "n1",
         "n2",
         "n4",
@@ -330,7 +332,10 @@ def test_executors_pass_their_arguments_to_the_provider(
 
     def do(verb: str, provider: object = site, **args: Any) -> str:
         return StepResult.of(
-            EXECUTORS[verb](args, cast(Context, SimpleNamespace(provider=provider, state=lambda: seen(3))))
+            EXECUTORS[verb](
+                step_args(verb, args),
+                cast(Context, SimpleNamespace(provider=provider, state=lambda: seen(3))),
+            )
         ).text
 
     assert do("data.shelve", node="n1", shelf="p1") == "archived n1 as p1"
@@ -370,7 +375,7 @@ def test_restore_records_the_initial_revision_except_for_pods() -> None:
 
     def recorded(provider: Disks) -> Mapping[str, Any]:
         context = cast(Context, SimpleNamespace(provider=provider, state=lambda: seen(3)))
-        return StepResult.of(EXECUTORS["node.restore"](args, context)).args
+        return StepResult.of(EXECUTORS["node.restore"](step_args("node.restore", args), context)).args
 
     assert recorded(Archives(n1=full(1))) == {"revision": 10}
     assert not recorded(Archives(n1=None))
@@ -414,7 +419,8 @@ def test_force_new_step_from_older_plans_still_runs(
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
     site = Forces(held)
     EXECUTORS["node.force-new"](
-        {"node": "n1"}, cast(Context, SimpleNamespace(provider=site, state=lambda: seen(3)))
+        step_args("node.force-new", node="n1"),
+        cast(Context, SimpleNamespace(provider=site, state=lambda: seen(3))),
     )
     assert site.did == did
     # The raft log starts over, so the previously seen index must not block the next start.
@@ -430,12 +436,12 @@ def test_cluster_is_rebuilt_from_a_snapshot() -> None:
         "alarm.clear",
     ]  # fmt: skip
     wait = made.steps[-2].verify
-    assert wait is not None and wait.args == {"cluster_id": made.new_cluster_id, "members": 2}
+    assert wait is not None and wait.stored() == {"cluster_id": made.new_cluster_id, "members": 2}
     restored = made.steps[2]
-    assert restored.args["initial_cluster"] == {"n1": peer(1), "n2": peer(2)}
+    assert restored.args.stored()["initial_cluster"] == {"n1": peer(1), "n2": peer(2)}
     # The undo archives the restored data and has no undo of its own.
     assert restored.undo is not None
-    assert (restored.undo.args["shelf"], restored.undo.undo) == ("p1-restored", None)
+    assert (restored.undo.args.stored()["shelf"], restored.undo.undo) == ("p1-restored", None)
 
 
 def test_scaling_back_does_not_count_spare_nodes() -> None:

@@ -11,8 +11,8 @@ from etcdtui.errors import DeadlineExceeded, NotOffered, Refused, Unreachable
 from etcdtui.model.cluster import ClusterState, EndpointRow, Reading, RunState
 from etcdtui.model.state.quorum import TRANSFER_LAG
 from etcdtui.ops import registry  # noqa: F401  # registers the executors
+from etcdtui.ops.arguments.base import CheckArgs
 from etcdtui.ops.engine.executors import EXECUTORS
-from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.shared.rolling.checks import NODE_FAILURE_GRACE, is_healthy
 from tests.model.state.states import at, seen
@@ -20,6 +20,7 @@ from tests.ops.actions.members.planning import follows, with_node
 from tests.ops.actions.rolling.planning import lost, says
 from tests.ops.reviews import evaluate
 from tests.ops.scripted import Cluster, clock, cluster
+from tests.ops.stored_args import check_args, step_args
 from tests.ops.worlds import PlanningProvider
 
 __all__ = ["clock", "cluster"]
@@ -29,8 +30,8 @@ LEARNER = seen(3, learner="answers")
 FAR = 10 * TRANSFER_LAG
 
 
-def target(member: int, source: int | None = None, name: str = "leader-target") -> Check:
-    return Check(name, {"target": member, "from": source})
+def target(member: int, source: int | None = None, name: str = "leader-target") -> CheckArgs:
+    return check_args(name, {"target": member, "from": source})
 
 
 @pytest.mark.parametrize(
@@ -46,34 +47,34 @@ def target(member: int, source: int | None = None, name: str = "leader-target") 
         (target(2, 1), seen(3, down=(1,)), False, False, "the leader does not answer"),
         (target(2, 1), at(seen(3), {1: FAR, 2: FAR - TRANSFER_LAG}), True, False, "n2 is a healthy voter"),
         (target(2, 1), at(seen(3), {1: FAR, 2: FAR - TRANSFER_LAG - 1}), False, True, "n2 is 1001 raft entr"),
-        (Check("others-well", {"apart": []}), seen(3), True, False, "all other members are healthy: 3 of 3"),
-        (Check("others-well", {"apart": []}), seen(3, down=(3,)), False, True, "not all members are healthy"),
-        (Check("others-well", {"apart": [3]}), seen(3, down=(3,)), True, False, "all other members are heal"),
-        (Check("others-well", {"apart": []}), LEARNER, True, False, "all other members are healthy"),
-        (Check("others-well", {"apart": []}), lost(LEARNER), False, True, "not all members are healthy"),
-        (Check("others-well", {"apart": []}), follows(LEARNER, 9, 0), False, True, "not all members are hea"),
-        (Check("others-well", {"apart": []}), ClusterState("lab"), False, True, "the member list is unknown"),
+        (check_args("others-well", apart=[]), seen(3), True, False, "all other members are healthy: 3 of 3"),
+        (check_args("others-well", apart=[]), seen(3, down=(3,)), False, True, "not all members are healthy"),
+        (check_args("others-well", apart=[3]), seen(3, down=(3,)), True, False, "all other members are heal"),
+        (check_args("others-well", apart=[]), LEARNER, True, False, "all other members are healthy"),
+        (check_args("others-well", apart=[]), lost(LEARNER), False, True, "not all members are healthy"),
+        (check_args("others-well", apart=[]), follows(LEARNER, 9, 0), False, True, "not all members are hea"),
+        (check_args("others-well", apart=[]), ClusterState("lab"), False, True, "the member list is unknown"),
     ],
 )  # fmt: skip
 def test_rolling_guard_verdicts(
-    check: Check, state: ClusterState, ok: bool, overridable: bool, reason: str
+    check: CheckArgs, state: ClusterState, ok: bool, overridable: bool, reason: str
 ) -> None:
     verdict = evaluate(check, state)
     assert (verdict.ok, verdict.overridable) == (ok, overridable), verdict.reason
     assert verdict.reason.startswith(reason), verdict.reason
 
 
-def settled(node: str = "n3", member: int | None = 3, **more: Any) -> Check:
+def settled(node: str = "n3", member: int | None = 3, **more: Any) -> CheckArgs:
     args = {"node": node, "member": member, "apart": [], "hold": 5.0, "version": None, **more}
-    return Check("settled", args)
+    return check_args("settled", args)
 
 
-def renewed(member: int | None = 3) -> Check:
-    return Check("renewed", {"node": "n3", "member": member, "run": "old"})
+def renewed(member: int | None = 3) -> CheckArgs:
+    return check_args("renewed", node="n3", member=member, run="old")
 
 
-def ready(enabled: bool) -> Check:
-    return Check("downgrade-ready", {"version": "3.5", "enabled": enabled})
+def ready(enabled: bool) -> CheckArgs:
+    return check_args("downgrade-ready", version="3.5", enabled=enabled)
 
 
 def new_run(snapshot: ClusterState, state: RunState = RUNNING, run: str = "new") -> ClusterState:
@@ -119,26 +120,33 @@ ONE_UP = seen(3, down=(1, 2, 3))
         (renewed(), new_run(ONE_UP), (True, False, 2), "n3 runs and waits: 1 running, quorum is 2"),
         (renewed(), new_run(at(seen(3), {1: FAR, 3: FAR - TRANSFER_LAG})), (True, False, 0), "n3 was restar"),
         (renewed(), new_run(at(seen(3), {1: FAR, 3: 0})), (False, False, 0), "n3 is 10000 raft entries behi"),
-        (Check("release-switched", {"node": "n3", "version": "3.5.9"}),
+        (check_args("release-switched", node="n3", version="3.5.9"),
          with_node(seen(3), 3, run_state=STOPPED, etcd_version="3.5.9"), (True, False, 0),
          "n3 will start with 3.5.9"),
-        (Check("release-switched", {"node": "n3", "version": "3.5.9"}),
+        (check_args("release-switched", node="n3", version="3.5.9"),
          with_node(seen(3), 3, run_state=STOPPED, etcd_version="3.5.1"), (False, False, 0),
          "n3 will start with 3.5.1"),
-        (Check("release-switched", {"node": "n3", "version": "3.5.9"}), seen(3, down=(3,)),
+        (check_args("release-switched", node="n3", version="3.5.9"), seen(3, down=(3,)),
          (True, False, 0), "the version of n3 is checked when it starts"),
-        (Check("release-switched", {"node": "n3", "version": "3.5.9"}),
+        (check_args("release-switched", node="n3", version="3.5.9"),
          with_node(seen(3), 3, etcd_version="3.5.1"), (True, False, 0), "n3 is running; its next start"),
-        (Check("release-switched", {"node": "n7", "version": "3.5.9"}), seen(3),
+        (check_args("release-switched", node="n7", version="3.5.9"), seen(3),
          (False, False, 0), "node n7 is not listed"),
-        (Check("all-run", ALL), seen(3), (True, False, 0), "all members run etcd 3.5.1"),
-        (Check("all-run", ALL), says(seen(3), 2, version="3.4.9"), (False, False, 0), "n2 does not answer w"),
-        (Check("all-run", ALL), seen(3, down=(2,)), (False, False, 0), "n2 does not answer with etcd 3.5.1"),
-        (Check("all-run", ALL), lost(seen(3)), (False, False, 0), "n3 does not answer with etcd 3.5.1 yet"),
-        (Check("all-run", {**ALL, "apart": [2]}), seen(3, down=(2,)), (True, False, 0), "all members run et"),
-        (Check("all-run", ALL), says(seen(3), 2, storage_version="3.6.0"), (False, False, 0), "n2 still sto"),
-        (Check("all-run", ALL), says(seen(3), 2, storage_version="3.5.0"), (True, False, 0), "all members r"),
-        (Check("all-run", ALL), says(seen(3), 2, downgrade_enabled=True), (False, False, 0), "n2 reports th"),
+        (check_args("all-run", ALL), seen(3), (True, False, 0), "all members run etcd 3.5.1"),
+        (check_args("all-run", ALL), says(seen(3), 2, version="3.4.9"),
+         (False, False, 0), "n2 does not answer w"),
+        (check_args("all-run", ALL), seen(3, down=(2,)),
+         (False, False, 0), "n2 does not answer with etcd 3.5.1"),
+        (check_args("all-run", ALL), lost(seen(3)),
+         (False, False, 0), "n3 does not answer with etcd 3.5.1 yet"),
+        (check_args("all-run", {**ALL, "apart": [2]}), seen(3, down=(2,)),
+         (True, False, 0), "all members run et"),
+        (check_args("all-run", ALL), says(seen(3), 2, storage_version="3.6.0"),
+         (False, False, 0), "n2 still sto"),
+        (check_args("all-run", ALL), says(seen(3), 2, storage_version="3.5.0"),
+         (True, False, 0), "all members r"),
+        (check_args("all-run", ALL), says(seen(3), 2, downgrade_enabled=True),
+         (False, False, 0), "n2 reports th"),
         (ready(True), says(seen(3, down=(2,)), **ENABLED), (False, False, 0), "n2 does not answer"),
         (ready(True), says(seen(3), **ENABLED), (True, False, 0), "all members are ready to run etcd 3.5"),
         (ready(True), says(seen(3), 1, 2, **ENABLED), (False, False, 0), "n3 reports that the downgrade is"),
@@ -148,7 +156,7 @@ ONE_UP = seen(3, down=(1, 2, 3))
     ],
 )  # fmt: skip
 def test_rolling_verification_results(
-    check: Check, state: ClusterState, found: tuple[bool, bool, float], text: str
+    check: CheckArgs, state: ClusterState, found: tuple[bool, bool, float], text: str
 ) -> None:
     result = run_check(check, state)
     assert (result.done, result.lost, result.stable_for) == found, result.text
@@ -189,7 +197,7 @@ def test_leadership_transfer_handles_lost_responses_and_elections(
 ) -> None:
     script(cluster)
     try:
-        result = EXECUTORS["leader.move"]({"target": 2, "from": source}, cluster)
+        result = EXECUTORS["leader.move"](step_args("leader.move", {"target": 2, "from": source}), cluster)
     except (DeadlineExceeded, Unreachable, Refused) as error:
         result = error.message
     assert (cluster.sent, result) == (sent, said if isinstance(said, str) else getattr(said, "message", ""))
@@ -213,7 +221,7 @@ def test_downgrade_executors_are_idempotent(
     shot = says(cluster.state(), downgrade_enabled=bool(under_way), downgrade_target_version=under_way)
     cluster.fields["rows"] = shot.rows
     try:
-        result = EXECUTORS[f"downgrade.{verb}"]({"version": "3.5"}, cluster)
+        result = EXECUTORS[f"downgrade.{verb}"](step_args(f"downgrade.{verb}", version="3.5"), cluster)
     except Refused as error:
         result = error.message
     assert cluster.sent == sent
@@ -225,7 +233,7 @@ def test_downgrade_is_refused_if_its_status_is_not_reported(cluster: Cluster) ->
 
     def cancel(state: ClusterState) -> str:
         cluster.fields["rows"] = state.rows
-        return EXECUTORS["downgrade.cancel"]({}, cluster)
+        return EXECUTORS["downgrade.cancel"](step_args("downgrade.cancel"), cluster)
 
     silent = says(cluster.state(), 3, downgrade_enabled=None)
     told = says(silent, 1, 2, downgrade_enabled=False)
@@ -238,7 +246,7 @@ def test_downgrade_is_refused_if_its_status_is_not_reported(cluster: Cluster) ->
     under_way = says(told, downgrade_enabled=True, downgrade_target_version=None)
     cluster.fields["rows"] = under_way.rows
     with pytest.raises(Refused, match=r"a downgrade to \? is enabled"):
-        EXECUTORS["downgrade.enable"]({"version": "3.5"}, cluster)
+        EXECUTORS["downgrade.enable"](step_args("downgrade.enable", version="3.5"), cluster)
 
 
 NEWER = seen(3, version="3.6.4")
@@ -272,7 +280,7 @@ SPARE = replace(NEWER, rows=(*NEWER.rows, EndpointRow("", Reading(reason="no mem
 def test_switching_back_requires_that_the_cluster_accepts_the_version(
     state: ClusterState, version: str, ok: bool, reason: str
 ) -> None:
-    verdict = evaluate(Check("way-back", {"version": version}), state)
+    verdict = evaluate(check_args("way-back", version=version), state)
     assert verdict.ok == ok
     assert verdict.reason.startswith(reason)
 
@@ -281,13 +289,15 @@ def test_downgrade_is_refused_without_a_leader(cluster: Cluster) -> None:
     cluster.world.leader = 0
     cluster.fields["rows"] = says(cluster.fresh(1), downgrade_enabled=False).rows
     with pytest.raises(Refused, match="no leader"):
-        EXECUTORS["downgrade.enable"]({"version": "3.5"}, cluster)
+        EXECUTORS["downgrade.enable"](step_args("downgrade.enable", version="3.5"), cluster)
 
 
 @pytest.mark.parametrize("verb", ["release.switch", "release.install", "node.renew", "data.check-v2"])
 def test_executor_raises_not_offered_without_the_capability(verb: str) -> None:
     with pytest.raises(NotOffered):
-        EXECUTORS[verb]({"node": "n1", "version": "3.5.9"}, SimpleNamespace(provider=PlanningProvider()))
+        EXECUTORS[verb](
+            step_args(verb, node="n1", version="3.5.9"), SimpleNamespace(provider=PlanningProvider())
+        )
 
 
 def test_learner_is_healthy_once_it_knows_the_leader() -> None:

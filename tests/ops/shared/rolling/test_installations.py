@@ -14,7 +14,9 @@ from etcdtui.providers.operation import Operation
 from etcdtui.providers.settings.node_config import NodeConfig, TlsFile
 from tests.ops.actions.rolling.planning import Packaged, ReleasesProvider, versions
 from tests.ops.reviews import planned_by
+from tests.ops.stored_args import step_args
 from tests.ops.worlds import simple
+from tests.support.notes import note_lines
 
 
 class WithCommands(Packaged):
@@ -63,7 +65,7 @@ def test_downgrade_is_enabled_before_the_first_command():
         "node.renew",
         "wait",
     ]
-    assert any("cannot be undone" in line for line in plan.consequences)
+    assert any("cannot be undone" in line for line in note_lines(plan))
 
 
 def test_member_is_not_restarted_if_another_failed_during_the_command(monkeypatch):
@@ -73,7 +75,7 @@ def test_member_is_not_restarted_if_another_failed_during_the_command(monkeypatc
         provider=WithCommands(), state=Mock(side_effect=[simple(3), later()]), fresh=later, settled=later
     )
     with pytest.raises(GuardRefused, match="restarting n2 would leave 1 of 3"):
-        EXECUTORS["node.renew"]({"node": "n2", "version": "3.5.9", "command": "x"}, context)
+        EXECUTORS["node.renew"](step_args("node.renew", node="n2", version="3.5.9", command="x"), context)
 
 
 def test_upgrade_to_36_names_the_crls_in_pem_format():
@@ -92,7 +94,7 @@ def test_install_command_is_undone_only_by_a_given_command_and_under_guards(undo
     step = actions.plan_upgrade(Request(versions("3.5.1"), WithCommands(), options=options)).steps[0]
     assert step.again, "the command may have failed after it restarted etcd"
     if undo_command:
-        assert (step.undo.args["command"], step.undo.args["version"]) == ("back", "3.5.1")
+        assert (step.undo.args.command, step.undo.args.version) == ("back", "3.5.1")
         assert [check.name for check in step.undo.guards] == ["way-back", "quorum-after-loss"]
     else:
         assert step.undo is None

@@ -18,7 +18,7 @@ def waivers(state, *, has_pods):
     facts = Mock(state=state, steps=steps, is_diagnosis=False, plan=Mock(undoes=False))
     facts.provider.inspector.needs_helper_pod = has_pods
     facts.request.reader.return_value.snapshot.side_effect = NotPermitted("denied")
-    return [answer.check.name for answer in removal_marks.check_removal_marks(facts)]
+    return [answer.check for answer in removal_marks.check_removal_marks(facts)]
 
 
 @pytest.mark.parametrize("has_pods", [False, True])

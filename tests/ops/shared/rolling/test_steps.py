@@ -10,13 +10,14 @@ from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.model.notes import NoteKind
 from etcdtui.model.releases.versions import parse_version
 from etcdtui.ops.arguments.rolling import DowngradeReady, SwitchVersion
-from etcdtui.ops.engine.plan import Check, Step
+from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.shared.rolling.pods import pull_steps
 from etcdtui.ops.shared.rolling.steps import cancel_steps, order_notes, plan_order, steps, switch_step
 from etcdtui.providers.base import Provider
 from tests.model.state.states import seen
 from tests.ops.actions.members.planning import with_node
 from tests.ops.actions.rolling.planning import says
+from tests.ops.stored_args import check_args
 from tests.ops.worlds import ManagingProvider, OrchestratedProvider, PlanningProvider, shown
 
 
@@ -76,17 +77,19 @@ def runs(state: ClusterState) -> ClusterState:
 
 
 def verbs(found: tuple[Step, ...]) -> list[str]:
-    return [f"{step.verb} {step.args.get('node', step.args.get('target'))}" for step in found]
+    return [
+        f"{step.verb} {step.args.stored().get('node', step.args.stored().get('target'))}" for step in found
+    ]
 
 
 def test_pods_are_restarted_by_one_call_each() -> None:
     plan = made(runs(seen(3)), Pods())
     assert verbs(plan) == ["node.restart n2", "node.restart n3", "leader.move 2", "node.restart n1"]
     first = plan[0]
-    assert first.verify == Check(
-        "settled", {"node": "n2", "member": 2, "apart": [], "hold": 5.0, "version": None, "run": "run 2"}
+    assert first.verify == check_args(
+        "settled", node="n2", member=2, apart=[], hold=5.0, version=None, run="run 2"
     )
-    assert [guard.args.get("apart") for guard in first.guards] == [None, [2]]
+    assert [guard.stored().get("apart") for guard in first.guards] == [None, [2]]
     # A stopped pod is started instead of restarted.
     start = made(seen(3, down=(3,)), Pods())[0]
     assert (start.verb, start.call) == ("node.start", "start n3")
@@ -98,22 +101,22 @@ def test_pods_are_upgraded_by_one_undoable_call_each() -> None:
     step = plan[0]
     # The step records the member ID, because another member may run on the node when it is undone.
     args = {"node": "n2", "member": 2}
-    assert (step.call, step.args) == (
+    assert (step.call, step.args.stored()) == (
         "restart n2 with etcd:3.5.9",
         {**args, "version": "3.5.9", "image": "etcd:3.5.9"},
     )
-    assert [guard.args.get("apart") for guard in step.guards] == [None, [2]]
+    assert [guard.stored().get("apart") for guard in step.guards] == [None, [2]]
     assert step.verify is not None and step.undo is not None and step.undo.verify is not None
-    assert (step.verify.args["version"], step.verify.args["run"]) == ("3.5.9", "run 2")
-    assert step.undo.args == {**args, "version": "3.5.1", "image": "etcd:3.5.1"}
-    assert step.undo.guards[0] == Check("way-back", {"version": "3.5.1"})
-    assert step.undo.verify.args["version"] == "3.5.1"
+    assert (step.verify.version, step.verify.run) == ("3.5.9", "run 2")
+    assert step.undo.args.stored() == {**args, "version": "3.5.1", "image": "etcd:3.5.1"}
+    assert step.undo.guards[0] == check_args("way-back", version="3.5.1")
+    assert step.undo.verify.version == "3.5.1"
     # There is no undo if the previous version is unknown or the same.
     assert made(runs(seen(3)), Pods(""), "3.5.9")[0].undo is None
     assert made(runs(seen(3)), Pods("3.5.9"), "3.5.9")[0].undo is None
     # A pod that already reports the target version is not required to restart.
     again = made(says(runs(seen(3)), 2, version="3.5.9"), Pods(), "3.5.9")
-    assert [s.verify.args["run"] for s in again[:2] if s.verify] == [None, "run 3"]
+    assert [s.verify.run for s in again[:2] if s.verify] == [None, "run 3"]
     # A stopped pod is switched and then started.
     stopped = made(seen(3, down=(3,)), Pods(), "3.5.9")
     assert verbs(stopped)[:2] == ["release.switch n3", "node.start n3"]
@@ -127,9 +130,9 @@ def test_unmanaged_and_pending_unhealthy_members_are_excluded_from_health_checks
     assert [node.name for _, node in rolling.pairs] == ["n4", "n2", "n3", "n1"]
     planned = steps(PlanningProvider(), rolling)
     assert verbs(planned)[:3] == ["node.start n4", "node.stop n2", "node.start n2"]
-    starts = [step.verify.args["apart"] for step in planned if step.verb == "node.start" and step.verify]
+    starts = [step.verify.stored()["apart"] for step in planned if step.verb == "node.start" and step.verify]
     assert starts == [[4, 5], [5], [5], [5]]
-    assert planned[1].guards[1] == Check("others-well", {"apart": [2, 5]})
+    assert planned[1].guards[1] == check_args("others-well", apart=[2, 5])
 
 
 def test_rolling_change_needs_managed_nodes_and_a_capable_provider() -> None:
@@ -144,9 +147,9 @@ def test_rolling_change_needs_managed_nodes_and_a_capable_provider() -> None:
 def test_review_and_step_name_the_same_image() -> None:
     planned = steps(Pods(), plan_order(seen(1)), "3.5.9", image="mirror/etcd:3.5.9")
     (step,), (pull,) = planned, pull_steps(Pods(), planned)
-    assert step.args["image"] == pull.args["image"] == "mirror/etcd:3.5.9"
+    assert step.args.image == pull.args.image == "mirror/etcd:3.5.9"
     assert step.call == "restart n1 with mirror/etcd:3.5.9"
-    assert (step.undo.args["image"], step.undo.call) == ("etcd:3.5.1", "restart n1 with etcd:3.5.1")
+    assert (step.undo.args.image, step.undo.call) == ("etcd:3.5.1", "restart n1 with etcd:3.5.1")
 
 
 def test_review_shows_the_order_and_the_interim_leader() -> None:
@@ -163,7 +166,7 @@ def test_undo_of_a_host_upgrade_has_the_version_and_quorum_guards() -> None:
     stop, switch, start = made(seen(3), Hosts(), "3.5.9")[:3]
     assert verbs((stop, switch, start)) == ["node.stop n2", "release.switch n2", "node.start n2"]
     assert start.undo is not None
-    assert start.undo.guards == (Check("way-back", {"version": "3.5.1"}), stop.guards[0])
+    assert start.undo.guards == (check_args("way-back", version="3.5.1"), stop.guards[0])
     # The switch is repeated on resume, because not every provider knows a stopped node's version.
     assert switch.again
 
@@ -198,4 +201,4 @@ def test_cancelled_downgrade_is_verified_on_the_members_that_can_respond(monkeyp
     monkeypatch.setattr("etcdtui.ops.shared.rolling.steps.downgrade_target", lambda _: "3.5.0")
     rolling = replace(plan_order(seen(3)), exclude=frozenset({2}), broken=frozenset({3}))
     (step,) = cancel_steps(seen(3), parse_version("3.6.17"), rolling)
-    assert step.verify == Check.of(DowngradeReady("3.5", enabled=False, apart=(2, 3)))
+    assert step.verify == DowngradeReady("3.5", enabled=False, apart=(2, 3))

@@ -12,7 +12,7 @@ from etcdtui.ops.arguments.bootstrap import RunBootstrapStep
 from etcdtui.ops.arguments.members import DecommissionNode, NodeDecommissioned, RemoveMember
 from etcdtui.ops.arguments.nodes import KillNode, QuorumAfterLoss, RestartNode, StopAll, StopNode
 from etcdtui.ops.arguments.settings import Reconfigure, Restart
-from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.action import Request, as_notes
 from etcdtui.ops.engine.plan import Mode, Plan, Step
 from etcdtui.ops.engine.resume import finish_plan
 from etcdtui.ops.engine.review import summary
@@ -23,6 +23,7 @@ from tests.ops.actions.rolling.planning import ReleasesProvider, versions
 from tests.ops.engine.interrupted import left
 from tests.ops.reviews import review
 from tests.ops.worlds import CLUSTER, ManagingProvider, OrchestratedProvider, silent, simple
+from tests.support.notes import note_lines
 
 UP = simple(3)
 LOCKED_OUT = replace(UP, rows=tuple(replace(row, reading=silent(State.NOT_PERMITTED)) for row in UP.rows))
@@ -63,7 +64,7 @@ def passed(plan, state=UP, interrupted=None, provider=OrchestratedProvider, **op
 
 
 def saves(plan):
-    return [index for index, planned in enumerate(plan.steps) if planned.is_a(SaveFirst)]
+    return [index for index, planned in enumerate(plan.steps) if isinstance(planned.args, SaveFirst)]
 
 
 @pytest.mark.parametrize(
@@ -114,18 +115,16 @@ def test_only_a_change_of_the_minor_version_saves_a_snapshot():
         )
         return with_first_snapshot(plan_upgrade(request), request, None).steps[0]
 
-    assert first_step("3.6.17").args_of(SaveFirst) == SaveFirst(
-        "lab", "s3://bucket/prod/before-change/", "age1key"
-    )
-    assert first_step("3.6.17", ("3.5.32", "3.6.17")).is_a(SaveFirst)
-    assert first_step("3.5.36").is_a(StopNode)
-    assert first_step("3.6.17", no_save=True).is_a(StopNode)
+    assert first_step("3.6.17").args == SaveFirst("lab", "s3://bucket/prod/before-change/", "age1key")
+    assert isinstance(first_step("3.6.17", ("3.5.32", "3.6.17")).args, SaveFirst)
+    assert isinstance(first_step("3.5.36").args, StopNode)
+    assert isinstance(first_step("3.6.17", no_save=True).args, StopNode)
 
 
 def test_review_names_the_snapshot_and_keeps_the_refusals_of_the_first_change():
-    plan = passed(plan_of([STOP_ALL], consequences=("one", "two", "three")))
+    plan = passed(plan_of([STOP_ALL], notes=as_notes(("one", "two", "three"))))
 
-    assert [answer.check.name for answer in review(plan, UP) if not answer.ok] == ["quorum-after-loss"]
+    assert [answer.check for answer in review(plan, UP) if not answer.ok] == ["quorum-after-loss"]
     assert any("/before-change/" in remark.text for remark in summary(plan, ()) if not remark.is_detail)
     # A cluster that has lost its data must still be stopped, although a backup of it is refused.
     assert not depends_on_data(plan)
@@ -138,9 +137,9 @@ def test_automatic_undo_covers_the_same_steps():
 
 def test_review_says_why_there_is_none():
     declined = passed(plan_of([STOP_ALL]), no_save=True)
-    assert not saves(declined) and "as requested" in declined.consequences[0]
+    assert not saves(declined) and "as requested" in note_lines(declined)[0]
     without_quorum = passed(plan_of([STOP_ALL]), simple(3, down=(2, 3)))
-    assert not saves(without_quorum) and "no quorum" in without_quorum.consequences[0]
+    assert not saves(without_quorum) and "no quorum" in note_lines(without_quorum)[0]
 
 
 def test_denied_access_is_no_reason_to_skip_it_unless_the_plan_works_offline():
@@ -158,7 +157,7 @@ def test_resumed_plan_saves_only_a_snapshot_that_it_still_lacks(marks, state, ex
     planned_again = passed(plan_of(restarts(2, 3, 1), mode=Mode.REPEATED), state, interrupted)
 
     assert saves(resumed) == saves(planned_again) == expected
-    assert any("was saved first" in line for line in resumed.consequences) == marks.startswith("d")
+    assert any("was saved first" in line for line in note_lines(resumed)) == marks.startswith("d")
 
 
 def test_plan_that_began_without_a_snapshot_is_finished_or_undone_without_one():

@@ -17,6 +17,7 @@ from etcdtui.runtime.session import Session
 from tests.providers.ssh.stage import ADDRESSES, VERSION, Stage, run_to_its_end
 from tests.support.consoles import cut_off, do, done, ready
 from tests.support.etcd import free_ports
+from tests.support.notes import note_lines
 from tests.support.timeouts import scaled_timeout
 from tests.support.tools import etcd as etcd_binary
 from tests.support.waiting import wait_until
@@ -76,9 +77,9 @@ def test_teardown_includes_an_added_member_or_is_refused(stage: Stage) -> None:
         plan = session.prepare("destroy")
         assert any(
             "members added later are removed too, their nodes decommissioned: n3" in line
-            for line in plan.consequences
+            for line in note_lines(plan)
         )
-        assert [step.args["piece"].partition(" also ")[2] for step in plan.steps] == ["n3"] * 3
+        assert [step.args.piece.partition(" also ")[2] for step in plan.steps] == ["n3"] * 3
         assert f"rename {etcd_config.data_dir(stage.boot, later)} with the suffix" in plan.steps[1].call
         # If one host is unreachable, no member is stopped.
         stage.servers[1].stop()

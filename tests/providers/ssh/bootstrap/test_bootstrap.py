@@ -61,7 +61,7 @@ def undone(session: Session) -> None:
     session.fresh(5)
     (left,) = session.interrupted()
     plan = session.undo(left)
-    if plan.steps[0].args["piece"] == "undo start":
+    if plan.steps[0].args.piece == "undo start":
         # The cluster is already serving, so the undo requires the override with its name.
         ready(session, 3)
         refused = session.execute(plan)

@@ -38,7 +38,7 @@ def run_together(monkeypatch, verb, failing=""):
 
     def wait_and_execute(args, context):
         barrier.wait(scaled_timeout(60))
-        if args["node"] == failing:
+        if args.node == failing:
             raise NodeError("the disk has failed")
         return execute(args, context)
 

@@ -9,7 +9,6 @@ import pytest
 
 from etcdtui.model.notes import Topic
 from etcdtui.model.unknown import Unknown
-from etcdtui.ops.arguments.nodes import OwnerPaused
 from etcdtui.ops.engine.action import Request, values
 from etcdtui.ops.engine.plan import Mode
 from etcdtui.ops.engine.preconditions import Moment
@@ -376,7 +375,7 @@ def planned(open_provider, action, node="", meta=None, **options):
 
 
 def is_guarded(plan):
-    return any(refusal.check.is_a(OwnerPaused) for refusal in plan.refusals)
+    return any(refusal.check == "owner-paused" for refusal in plan.refusals)
 
 
 @pytest.mark.parametrize(

@@ -25,6 +25,7 @@ from etcdtui.providers.kube.statefulset.pods.update_strategy import (
 from etcdtui.providers.kube.statefulset.settings.password_secret import root_password_sources
 from etcdtui.providers.parts.orchestration import ObjectOwner
 from etcdtui.suggestions import CURRENT_CONTEXT
+from tests.ops.stored_args import step_args
 
 CHART = {"ETCD_ON_K8S": "yes", "ETCD_LOG_LEVEL": "info", "ETCD_CLUSTER_DOMAIN": "d", "ETCD_AUTO_TLS": "true"}
 PARTITION = {"type": "RollingUpdate", "rollingUpdate": {"partition": 2}}
@@ -201,7 +202,7 @@ def test_specific_helm_warning_replaces_the_general_one(specific):
     provider = Mock(orchestration=Mock(owner=owner))
     owner.managers.return_value = (helm,)
     owner.revert_warnings.return_value = (*specific, advice)
-    step = Step("release.switch", {"node": "db-0", "version": "3.6.5"}, "", "")
+    step = Step(step_args("release.switch", node="db-0", version="3.6.5"), "", "")
     plan = with_owner_warnings(
         Plan("p", "upgrade", "", "db", 1, (step,), notes=general), provider, ClusterState("db")
     )

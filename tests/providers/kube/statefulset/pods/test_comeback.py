@@ -210,7 +210,7 @@ def test_loss_of_a_quorum_needs_more_than_a_waiver(review, steps, lift, is_read)
     if not is_read:
         cluster.errors[f"{CORE}/persistentvolumeclaims"] = ApiError("timed out")
     (refusal,) = review(cluster, *steps).refusals
-    assert (refusal.lift, refusal.check.name) == (lift, "keeps-data")
+    assert (refusal.lift, refusal.check) == (lift, "keeps-data")
 
 
 def test_changed_file_is_compared_with_the_log(review):

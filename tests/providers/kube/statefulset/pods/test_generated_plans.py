@@ -55,12 +55,14 @@ class Controller:
 
     def play(self, step: Step) -> None:
         if step.verb == "member.remove":
-            gone = {name for name in self.members if f"//{name}." in " ".join(step.args["peer_urls"])}
+            gone = {
+                name for name in self.members if f"//{name}." in " ".join(step.args.stored()["peer_urls"])
+            }
             self.members -= gone
             self.joining -= gone
         elif step.verb == "member.add":
-            self.members.add(step.args["node"])
-            self.joining.add(step.args["node"])
+            self.members.add(step.args.node)
+            self.joining.add(step.args.node)
         requests = REQUEST.findall("; ".join((step.call, *step.commands)))
         is_in_place = any(f"/pods/{step.node} " in command for command in step.commands)
         if step.verb in SCALING_VERBS and not requests and not is_in_place:
@@ -98,7 +100,7 @@ class Controller:
         went, came = [pod for pod in before if pod not in now], [pod for pod in now if pod not in before]
         if (scaler := self.shape.autoscaler) and replicas and not scaler[0] <= replicas <= scaler[1]:
             self.wrong.append(f"{step.title}: the autoscaler takes {replicas} back")
-        if (named := step.args.get("node")) and [pod for pod in (*went, *came) if pod != named]:
+        if (named := step.args.stored().get("node")) and [pod for pod in (*went, *came) if pod != named]:
             self.wrong.append(f"{step.title}: ends {went} and starts {came}")
         for pod in went if self.shape.volume or deletes(self.shape) else ():
             self.lose(step, pod)

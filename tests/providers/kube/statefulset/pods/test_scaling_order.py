@@ -29,11 +29,11 @@ def shrinking_steps(offline, *, silent="", **options):
     rows = (replace(row, reading=Reading(State.DOWN)) if row.name == silent else row for row in state.rows)
     request = Request(replace(state, rows=tuple(rows)), provider, None, {"voters": 1, **options}, "p")
     steps = BY_ID["scale"].plan(request).steps
-    return [step for step in steps if step.is_a(RemoveMember, DecommissionNode, DiscardData)]
+    return [step for step in steps if isinstance(step.args, (RemoveMember, DecommissionNode, DiscardData))]
 
 
 def outline(steps):
-    return [" ".join(filter(None, (step.verb, step.args.get("part"), step.node))) for step in steps]
+    return [" ".join(filter(None, (step.verb, step.args.stored().get("part"), step.node))) for step in steps]
 
 
 def test_next_member_is_removed_while_the_previous_pod_terminates(offline):
@@ -63,7 +63,8 @@ def test_data_is_compared_while_the_last_new_voter_is_watched(offline):
 
     verbs = [step.verb for step in steps]
     assert verbs[-3:] == ["node.require-data", "hash.compare", "wait"] and verbs.count("hash.compare") == 1
-    watch = steps[-1].verify.args_of(Joined)
+    watch = steps[-1].verify
+    assert isinstance(watch, Joined)
     assert (watch.node, watch.hold) == ("etcd-4", 5)
 
 
@@ -81,11 +82,11 @@ def test_resume_scales_down_again_if_the_pods_are_back(offline, listed, repeated
     state = seen(provider, shape)
     plan = BY_ID["scale"].plan(Request(state, provider, None, {"voters": 1}, "p"))
 
-    failed = next(at for at, step in enumerate(plan.steps) if step.args.get("part") == "finish")
+    failed = next(at for at, step in enumerate(plan.steps) if step.args.stored().get("part") == "finish")
     marks = (StepStatus.DONE if at < failed else StepStatus.PENDING for at in range(len(plan.steps)))
     entry = StoredPlan(plan, tuple(map(StepState, marks)), "lab", "kube", current(), {}, "")
     nodes = tuple(node for node in state.nodes if node.name in ("etcd-0", *listed))
     rest = finish_plan(InterruptedPlan(entry, ""), replace(state, nodes=nodes), "rest")
 
-    steps = [step for step in rest.steps if step.is_a(DecommissionNode)]
+    steps = [step for step in rest.steps if isinstance(step.args, DecommissionNode)]
     assert outline(steps) == [*repeated, "node.retire finish etcd-2", "node.retire finish etcd-1"]
