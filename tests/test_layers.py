@@ -130,7 +130,7 @@ def test_all_rows_of_the_table_have_one_form() -> None:
     """Each takes the facts and yields answers. A listed check is waived by the name of its arguments."""
     for row in PRECONDITIONS:
         assert inspect.isgeneratorfunction(row.check) and "<locals>" not in row.check.__qualname__, row.name
-        assert all(kind.check == row.name for kind in row.needed_by if issubclass(kind, CheckArgs))
+        assert all(kind.name == row.name for kind in row.needed_by if issubclass(kind, CheckArgs))
 
 
 def test_only_the_named_places_in_ops_refuse_outside_the_table() -> None:

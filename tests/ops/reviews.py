@@ -2,15 +2,16 @@
 
 from dataclasses import replace
 
+from etcdtui.model.location import Location
 from etcdtui.ops.arguments.cluster import MembersPresent, SameCluster, SameMembers
 from etcdtui.ops.engine import preconditions
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.answers import Check
 from etcdtui.ops.engine.consent import Consent
 from etcdtui.ops.engine.plan import Plan, Step, with_guard
 from etcdtui.ops.engine.preconditions import Facts, RunningChecks, current_answers
 from etcdtui.ops.engine.runner import Hooks, Runner
-from etcdtui.ops.preconditions import all_preconditions
+from etcdtui.ops.preconditions import PRECONDITIONS
+from tests.ops.stored_args import step_args
 from tests.support.fake import FakeProvider
 
 
@@ -20,52 +21,50 @@ def facts_of(plan, request, **fields):
 
 def reviewed(plan, request, *checks, **fields):
     """Ask all preconditions that read the nodes, or only the preconditions with these functions."""
-    table = [entry for entry in all_preconditions() if not checks or entry.check in checks]
+    table = [entry for entry in PRECONDITIONS if not checks or entry.check in checks]
     return preconditions.review(table, facts_of(plan, request, **fields))
 
 
 def review(plan, state):
     """Return the answers that a review shows in this state."""
-    return current_answers(all_preconditions(), facts_of(plan, Request(state, FakeProvider())))
+    return current_answers(PRECONDITIONS, facts_of(plan, Request(state, FakeProvider())))
 
 
 def asked_before(plan, index, state, *names):
     """Return the answers of the live preconditions before a step. `names` selects some preconditions."""
-    table = [entry for entry in all_preconditions() if not names or entry.name in names]
+    table = [entry for entry in PRECONDITIONS if not names or entry.name in names]
     running = RunningChecks(table, lambda *_: facts_of(plan, Request(state, FakeProvider())), None)
     return running.ask_live(plan, index, state).answers
 
 
 def evaluate(check, state):
     """Return the answer to a precondition with these arguments."""
-    check = Check.of(check)
-    plan = Plan("p", "test", "test", state.name, None, (Step("member.add", {}, "add", ""),))
-    if cluster := check.args_of(SameCluster):
-        plan = replace(
-            plan, cluster_id=cluster.cluster_id, founds=cluster.new_cluster_id, place=cluster.place
-        )
-    elif check.is_a(MembersPresent):
-        plan = replace(plan, member_ids=tuple(check.args["members"]))
-    elif check.is_a(SameMembers):
-        plan = replace(plan, members=tuple(check.args["members"]))
+    plan = Plan("p", "test", "test", state.name, None, (Step(step_args("member.add"), "add", ""),))
+    if isinstance(check, SameCluster):
+        location = Location(uid=check.place)
+        plan = replace(plan, cluster_id=check.cluster_id, founds=check.new_cluster_id, location=location)
+    elif isinstance(check, MembersPresent):
+        plan = replace(plan, member_ids=check.members)
+    elif isinstance(check, SameMembers):
+        plan = replace(plan, members=check.members)
     else:
         plan = replace(plan, steps=with_guard(plan.steps, check))
 
     # One precondition answers all checks of the cluster's identity.
-    answers = asked_before(plan, 0, state, check.name, SameCluster.check)
-    (answer,) = (answer for answer in answers if answer.check.name == check.name)
+    answers = asked_before(plan, 0, state, check.name, SameCluster.name)
+    (answer,) = (answer for answer in answers if answer.check == check.name)
     return answer
 
 
 def live_names():
-    return {entry.name for entry in all_preconditions() if entry.is_live}
+    return {entry.name for entry in PRECONDITIONS if entry.is_live}
 
 
 def run(
     plan, context, *, consent=None, override=None, accept_data_loss=False, progress=None, cancel=None, **setup
 ):
     """Run a plan with the live preconditions only, for stand-ins that have no nodes to read."""
-    table = [entry for entry in all_preconditions() if entry.is_live]
+    table = [entry for entry in PRECONDITIONS if entry.is_live]
     checks = RunningChecks(table, lambda now, state: facts_of(now, Request(state, context.provider)), None)
     hooks = Hooks(**{name: setup.pop(name) for name in ("read_ahead", "check_data") if name in setup})
     runner = Runner(context, checks, hooks=hooks, **setup)

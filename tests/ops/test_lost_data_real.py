@@ -22,6 +22,7 @@ from etcdtui.ui.rendering.headline import headline
 from tests.providers.local.support import node, wait_healthy
 from tests.support.consoles import cluster, console, do, done, prepare, ready
 from tests.support.etcd import etcdctl
+from tests.support.notes import note_lines
 from tests.support.tools import CURRENT, etcd
 from tests.support.waiting import wait_until
 
@@ -58,7 +59,7 @@ def test_wiped_voters_do_not_make_an_empty_cluster(tmp_path: Path) -> None:
             put(provider, "n1", 3)
             provider.shutdown(everything=True)
             planned = prepare(session, "start-node", "n1")
-            assert re.match(r"n1: revision \d+.*, raft index \d+ in term", planned.consequences[1])
+            assert re.match(r"n1: revision \d+.*, raft index \d+ in term", note_lines(planned)[1])
             for name in ("n1", "n2"):
                 shutil.rmtree(data(provider, name))
             # The data was deleted after the review.
@@ -73,8 +74,8 @@ def test_wiped_voters_do_not_make_an_empty_cluster(tmp_path: Path) -> None:
                     prepare(session, "start-node", name)
             plan = prepare(session, "start-all")
             assert plan.title == "start n3"
-            assert "n1 holds no data" in plan.consequences[0]
-            assert "recover it from one of them" in plan.consequences[2]
+            assert "n1 holds no data" in note_lines(plan)[0]
+            assert "recover it from one of them" in note_lines(plan)[2]
             done(session.execute(plan))
             # The refusal also applies while another member is running but cannot serve requests.
             with pytest.raises(GuardRefused, match="n1 holds no data, and n3 has some"):
@@ -280,11 +281,11 @@ def test_two_rolled_back_disks_do_not_outvote_the_third(tmp_path: Path) -> None:
             shutil.copytree(tmp_path / "old" / name, data(provider, name))
         with console(provider, tmp_path) as session:
             plan = prepare(session, "start-all")
-            first, *others = [step.args["node"] for step in plan.steps if "node" in step.args]
+            first, *others = [step.args.node for step in plan.steps if "node" in step.args.stored()]
             # their order is undefined because their data may be equally old
             assert (first, sorted(others)) == ("n3", ["n1", "n2"])
-            assert "n3 has the newest data and runs first" in plan.consequences[1]
-            assert re.search(r"n1 lacks \d\d, n2 lacks \d\d", plan.consequences[1])
+            assert "n3 has the newest data and runs first" in note_lines(plan)[1]
+            assert re.search(r"n1 lacks \d\d, n2 lacks \d\d", note_lines(plan)[1])
             done(session.execute(plan))
             assert [keys(provider, name) for name in ("n1", "n2", "n3")] == [20] * 3
 
@@ -324,7 +325,7 @@ def test_unreadable_data_is_not_lost_in_any_session(tmp_path: Path) -> None:
         writable, read_only = ({(f.code, f.severity, f.certainty) for f in own} for own in reports)
         assert writable == read_only and ("lost-data", "not checked", "") in writable
         assert "replace-member" not in {finding.remedy for finding in reports[0]}
-        review = prepare(session, "replace-member", "n3").consequences
+        review = note_lines(prepare(session, "replace-member", "n3"))
         assert any("not checked: the data of n3" in line for line in review)
         stop(session, "n1", "n2")
         assert session.execute(prepare(session, "start-all")).exit_code == 6

@@ -11,7 +11,7 @@ from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.cli.session import opened
 from etcdtui.errors import EtcdtuiError, PlanStale
 from etcdtui.model.views.tables import member_objects, status_objects
-from etcdtui.ops.engine.plan import read_file
+from etcdtui.ops.engine.records.store import read_file
 from etcdtui.ops.shared.backups import snapshots
 from tests.cli.command import Cli, environment
 from tests.released.hosts import ADDRESSES, ALIASES, HOME, NAMESPACES, OUTPUTS, PROFILES, comparable, isolated
@@ -190,7 +190,7 @@ class Replay:
                 step["args"]["sha256"] = snapshots.check(self.root / "snapshot.db")[1]
         (file := self.root / "plan.json").write_text(json.dumps(saved))
         plan = read_file(file)
-        steps = [(step.verb, step.args.get("node"), step.args.get("member")) for step in plan.steps]
+        steps = [(step.verb, step.node or None, step.member) for step in plan.steps]
         key = repr((plan.action, plan.target, plan.options, steps))
         if key not in self.results:
             try:

@@ -17,8 +17,9 @@ from etcdtui.model.notes import task
 from etcdtui.model.state.events import Severity
 from etcdtui.model.views.tables import member_objects, printed_columns, status_objects
 from etcdtui.ops.engine.answers import Pass, answer_json
-from etcdtui.ops.engine.plan import Outcome, Summary, read_file
+from etcdtui.ops.engine.plan import Outcome, Summary
 from etcdtui.ops.engine.records.audit import Phase, Record, members_of
+from etcdtui.ops.engine.records.store import read_file
 from tests.released.json_paths import fields
 from tests.released.records import INTERFACE, RELEASES, read
 from tests.ui.scripted import ScriptedSession, healthy, newer

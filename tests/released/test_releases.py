@@ -13,11 +13,10 @@ from etcdtui.cli.target import default_keys
 from etcdtui.config.load import load
 from etcdtui.model.cluster import Member
 from etcdtui.ops.actions.members.steps import add_steps
-from etcdtui.ops.engine import plan as plans
-from etcdtui.ops.engine.plan import Plan, Step, read_file
+from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.audit import AuditLog
-from etcdtui.ops.engine.records.store import PlanStore, StepState, StoredPlan
+from etcdtui.ops.engine.records.store import PlanStore, StepState, StoredPlan, read_file
 from etcdtui.ops.engine.resume import InterruptedPlan, finish_plan, undo_plan
 from etcdtui.ops.shared.backups.snapshots import Origin
 from etcdtui.providers.local.cluster_file import SpecFile
@@ -70,8 +69,8 @@ def test_released_plan_files_are_readable(release: Path) -> None:
 
 def test_added_member_is_verified_with_the_released_arguments(release: Path) -> None:
     old = next(step for step in read_file(release / "plan-scale.json").steps if step.verb == "member.add")
-    new = add_steps(old.node, old.args["peer_urls"], learner=True)[-1]
-    assert new.verify.args.items() >= old.verify.args.items()
+    new = add_steps(old.node, old.peer_urls, learner=True)[-1]
+    assert new.verify == old.verify
 
 
 def test_released_interrupted_plans_can_be_resumed_and_undone(release: Path, tmp_path: Path) -> None:
@@ -82,7 +81,7 @@ def test_released_interrupted_plans_can_be_resumed_and_undone(release: Path, tmp
     (entry,) = kept.entries()
     assert kept.problems == []
     added = next(step.args for step in entry.plan.steps if step.verb == "member.add")
-    joining = Member(added["member"], "", tuple(added["peer_urls"]), (), is_learner=True)
+    joining = Member(added.member, "", added.peer_urls, (), is_learner=True)
     snapshot = replace(healthy(), members=(*healthy().members, joining))
     plan = finish_plan(InterruptedPlan(entry, ""), snapshot, "again")
     # The recording ends while the node is prepared, or just after that.
@@ -90,7 +89,7 @@ def test_released_interrupted_plans_can_be_resumed_and_undone(release: Path, tmp
     expected = ["node.start", "wait"] if is_prepared else ["node.prepare", "node.start"]
     assert [step.verb for step in plan.steps][:2] == expected
     undo = undo_plan(InterruptedPlan(entry, ""), snapshot, "back")
-    assert ("member.remove", joining.id) in [(step.verb, step.args.get("member")) for step in undo.steps]
+    assert ("member.remove", joining.id) in [(step.verb, step.member) for step in undo.steps]
 
 
 def test_other_released_files_are_readable(release: Path, tmp_path: Path) -> None:
@@ -124,13 +123,13 @@ def test_changing_plan_fields_requires_a_new_format_number() -> None:
         kind: " ".join(field.name for field in dataclass_fields(kind) if field.name not in unstored)
         for kind in (StoredPlan, StepState, Plan, Step)
     }
-    assert (plans.FORMAT, store.FORMAT) == (5, 5)
+    assert store.FORMAT == 6
     assert names == {
         StoredPlan: "plan states profile provider owner who saved before outcome message began_at final "
         "responding",
         StepState: "mark result time notes",
-        Plan: "id action title cluster_name cluster_id steps consequences member_ids dangerous founds origin "
-        "undoes undone_before members place clusters target options notes closing subject mode "
-        "is_mid_rebuild stored_at location data_seen refusals changed_since starts_over",
-        Step: "verb args title call guards verify verify_timeout undo final again commands expects",
+        Plan: "id action title cluster_name cluster_id steps member_ids dangerous founds origin "
+        "undoes undone_before members clusters target options notes closing subject mode "
+        "is_mid_rebuild location data_seen refusals changed_since starts_over",
+        Step: "args title call guards verify verify_timeout undo final again commands expects",
     }

@@ -69,7 +69,7 @@ def test_saved_v2_keys_are_restored_with_their_values_and_indexes(release, tmp_p
         etcdctl(provider.seeds(), "snapshot", "save", saved := str(tmp_path / "saved.db"))
         plan = prepare(session, "restore", options={"snapshot": saved})
         # As in a resumed plan, the file exists already and has newer keys than the node.
-        (file,) = (Path(step.args["path"]) for step in plan.steps if step.verb == "v2.save")
+        (file,) = (Path(step.args.path) for step in plan.steps if step.verb == "v2.save")
         file.parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(release / "saved.v2", file)
         done(session.execute(plan, override="demo"))

@@ -29,6 +29,7 @@ from etcdtui.runtime.keys.revisions import revision_at
 from etcdtui.runtime.monitoring.history import History
 from etcdtui.tasks import Tasks
 from tests.ops.reviews import review, reviewed
+from tests.ops.stored_args import step_args
 from tests.ops.worlds import CLUSTER, simple
 from tests.support.consoles import cluster, console, do, done, ready
 from tests.support.fake import FakeProvider
@@ -83,7 +84,7 @@ def test_diagnosis_names_the_file_that_it_could_not_open(name, monkeypatch):
     ],
 )
 def test_only_plans_that_endanger_unseen_data_are_refused(verb, down, refusals, warnings):
-    plan = Plan("1", "any", "", STATE.name, CLUSTER, (Step(verb, {}, "", ""),))
+    plan = Plan("1", "any", "", STATE.name, CLUSTER, (Step(step_args(verb), "", ""),))
     state = simple(3, down)
     plan = reviewed(
         plan, Request(state, FakeProvider()), check_records_readable, unreadable_records=("damaged",)

@@ -16,6 +16,7 @@ from tests.providers.local.support import etcdctl
 from tests.salvage.damage import PAGE
 from tests.salvage.samples import wal_ends_at_a_sector_boundary
 from tests.support.consoles import cluster, console, do, done, prepare, ready
+from tests.support.notes import note_lines
 from tests.support.tools import OLD_TOO
 from tests.support.waiting import wait_until
 
@@ -55,7 +56,7 @@ def test_only_member_is_salvaged_and_its_data_is_archived(tmp_path, version):
         assert plan.title.endswith(" from n1 (complete)")
         result = session.execute(plan)
         done(result)
-        assert not Path(plan.steps[0].args["path"]).exists(), "the plain snapshot is deleted"
+        assert not Path(plan.steps[0].args.path).exists(), "the plain snapshot is deleted"
         assert "the files of n1 have not changed" in [step.text for step in result.step_results]
         assert etcdctl(provider, "get", "color", "--print-value-only").strip() == "red"
         assert session.fresh(3).answers[0].revision > REVISION_BUMP
@@ -117,6 +118,6 @@ def test_newest_wal_continues_the_intact_database_of_a_stale_member(tmp_path):
         assert any(verdict.loses_data and "may be incomplete" in verdict.reason for verdict in holes)
 
         plan = prepare(session, "salvage", "n2")
-        assert "the database is from n1" in str(plan.consequences)
+        assert "the database is from n1" in str(note_lines(plan))
         done(session.execute(plan))
         assert "databases" in etcdctl(provider, "get", "old") and "WALs" in etcdctl(provider, "get", "new")

@@ -56,7 +56,7 @@ def test_omitted_options_mean_the_same_everywhere(action, monkeypatch):
 def test_snapshot_before_a_compaction_deletes_none():
     compact = next(action for action in ACTIONS if action.id == "compact")
     save, _ = compact.plan(replace(REQUEST, options={"snapshot": True, "keep": 1})).steps
-    assert save.args["path"].startswith("/backups/") and not save.args["keep"]
+    assert save.args.path.startswith("/backups/") and not save.args.keep
 
 
 @pytest.fixture
@@ -192,5 +192,5 @@ def assert_saves_like_the_command(plan, file):
     """`snapshot save` has no plan, so compare with the file that it wrote."""
     (step,) = plan.steps
     link = origin_of(file).link
-    assert Path(step.args["path"]).parent == file.parent
-    assert (step.args["keep"], step.args["days"]) == (link.keep, link.days) == (14, 0)
+    assert Path(step.args.path).parent == file.parent
+    assert (step.args.keep, step.args.days) == (link.keep, link.days) == (14, 0)

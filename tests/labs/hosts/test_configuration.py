@@ -10,6 +10,7 @@ from etcdtui.providers.settings.facts import read_facts
 from tests.labs.hosts.clusters import LabCluster
 from tests.labs.hosts.opened import opened
 from tests.support.authority import SERVER, Authority
+from tests.support.notes import note_lines
 from tests.support.pki import make_pki
 from tests.support.waiting import wait_until
 
@@ -85,9 +86,7 @@ def test_restart_is_refused_while_files_or_settings_would_keep_a_member_out(host
         n1.write(ENV_FILE, f"{original}\nETCD_DATA_DIR=/var/lib/etcd/other\n")
         assert "has no member data" in refusal(seen, "rolling-restart")
         n1.write(ENV_FILE, original)
-        assert "allow a restart" in " ".join(
-            seen.session.prepare("restart-node", seen.row("n1")).consequences
-        )
+        assert "allow a restart" in " ".join(note_lines(seen.session.prepare("restart-node", seen.row("n1"))))
 
 
 @pytest.mark.long
@@ -124,9 +123,7 @@ def test_further_faults_of_files_and_settings_are_named(hosts, tmp_path):
         n2.run("sh", "-c", f"sed -i 's/--heartbeat-interval/--heartbeat/' {unit}; systemctl daemon-reload")
         assert "flag provided but not defined: -heartbeat" in refusal(seen, "restart-node", "n2")
         # The fault of another member does not block this restart.
-        assert "allow a restart" in " ".join(
-            seen.session.prepare("restart-node", seen.row("n1")).consequences
-        )
+        assert "allow a restart" in " ".join(note_lines(seen.session.prepare("restart-node", seen.row("n1"))))
         seen.done("restart-node", "n1")
 
 

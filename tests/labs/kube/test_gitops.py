@@ -61,7 +61,7 @@ def test_scaling_needs_an_override_and_stops_after_a_sync(place: Place, tmp_path
         console.ready(1)
         plan = console.prepare("scale", voters=3)
         (refusal,) = (verdict for verdict in console.session.verdicts(plan) if not verdict.ok)
-        assert "could not be read" in refusal.reason and refusal.check.name == "owner-paused"
+        assert "could not be read" in refusal.reason and refusal.check == "owner-paused"
 
         declare(
             place, "argoproj.io/v1alpha1", "Application", {"syncPolicy": {"automated": {"selfHeal": True}}}

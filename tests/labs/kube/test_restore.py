@@ -22,6 +22,7 @@ from tests.providers.kube.sets import Shape, objects
 from tests.support.consoles import bring_up, cancel_in, cut_off, done
 from tests.support.gate import gated
 from tests.support.kube import Place, image
+from tests.support.notes import note_lines
 from tests.support.waiting import wait_until
 
 pytestmark = [pytest.mark.kube, pytest.mark.timeout(600), pytest.mark.usefixtures("in_the_lab")]
@@ -226,8 +227,8 @@ def test_quorum_is_recovered_from_a_running_pod_and_from_a_pvc(place: Place, tmp
             "nodes.start", "wait", "dependents.wait", "alarm.clear", "hash.compare", "write.prove",
             "dependents.wait",
         ]  # fmt: skip
-        assert plan.consequences[0] == "warning: only pod etcd-0 is ready, and this plan interrupts it"
-        assert plan.consequences[1].startswith("writes that never reached etcd-0 will be lost")
+        assert note_lines(plan)[0] == "warning: only pod etcd-0 is ready, and this plan interrupts it"
+        assert note_lines(plan)[1].startswith("writes that never reached etcd-0 will be lost")
         carried_out(console.session, plan)
         assert place.etcdctl("get", "color", "--print-value-only", pod="etcd-2").strip() == "blue-2"
 
@@ -268,7 +269,7 @@ def test_recovery_sees_newer_archives_on_the_volumes_of_failing_pods(place: Plac
         wait_until(have_failed, "two pods fail", 90, 0.5)
         plan = console.prepare("recover-quorum", node="etcd-2", directory=str(tmp_path / "saved"))
         losses = [refusal.reason for refusal in plan.refusals if refusal.loses_data]
-        assert any("in the archive" in reason for reason in losses), plan.consequences
+        assert any("in the archive" in reason for reason in losses), note_lines(plan)
 
 
 @pytest.mark.long

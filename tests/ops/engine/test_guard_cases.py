@@ -7,13 +7,15 @@ import pytest
 
 from etcdtui.model.cluster import ClusterState, Member, Node, Reading, RunState, State
 from etcdtui.model.location import Location
+from etcdtui.ops.arguments.base import CheckArgs
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.answers import Pass, Refusal
-from etcdtui.ops.engine.plan import Check, Plan, Step
+from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.preconditions import Precondition, current_answers
 from etcdtui.ops.engine.safety.identity import identity_answers
 from etcdtui.ops.engine.safety.transition import is_down, is_in_transition
 from tests.ops.reviews import asked_before, evaluate, facts_of, review
+from tests.ops.stored_args import check_args, step_args
 from tests.ops.worlds import CLUSTER, NOW, answer, member, node, picture, silent, simple, url
 from tests.support.fake import FakeProvider
 
@@ -36,13 +38,13 @@ def seen(readings: dict[int, Reading], states: dict[int, RunState] | None = None
 
 
 def planned(*verbs: str, members: tuple[int, ...] | None = (1, 2, 3)) -> Plan:
-    steps = tuple(Step(verb, {"member": 3, "node": "n3"}, verb, verb) for verb in verbs)
+    steps = tuple(Step(step_args(verb, member=3, node="n3"), verb, verb) for verb in verbs)
     return Plan("p1", "test", "test", "lab", CLUSTER, steps, member_ids=(2, 3), members=members)
 
 
 def test_cluster_checks_depend_on_steps_and_progress() -> None:
     def names(plan: Plan, done: int = 0) -> list[str]:
-        return [answer.check.name for answer in identity_answers(plan, NOBODY, done)]
+        return [answer.check for answer in identity_answers(plan, NOBODY, done)]
 
     always = ["same-cluster", "member-present"]
     assert names(planned("wait", "member.remove")) == [*always, "same-members"]
@@ -51,45 +53,48 @@ def test_cluster_checks_depend_on_steps_and_progress() -> None:
     assert names(planned("wait", "node.stop")) == always
     assert names(planned("member.remove", members=None)) == always
     plan = planned("node.stop", "member.remove", "wait")
-    expected = [identity_answers(plan, NOBODY, done)[1].check.args["members"] for done in (1, 2)]
-    assert expected == [[2, 3], [2]]
+    missing = [identity_answers(plan, simple(1), done)[1].reason for done in (1, 2)]
+    assert missing == [
+        "member 2, 3 is no longer in the member list",
+        "member 2 is no longer in the member list",
+    ]
 
 
 def test_refusal_of_a_later_step_is_reported_before_the_first() -> None:
     """A dry run then shows the refusal, and a real run does not start at all."""
     older, running = (
-        Check("data-is-older", {"node": "n3", "reason": "old"}),
-        Check("node-running", {"node": "n3"}),
+        check_args("data-is-older", node="n3", reason="old"),
+        check_args("node-running", node="n3"),
     )
     plan = planned("node.start", "node.start")
     plan = replace(plan, steps=(plan.steps[0], replace(plan.steps[1], guards=(running, older))))
-    assert running not in [verdict.check for verdict in review(plan, simple(3))]
+    assert running.name not in [verdict.check for verdict in review(plan, simple(3))]
     assert [verdict.reason for verdict in review(plan, simple(3)) if not verdict.ok] == ["old"]
-    assert [answer.check for answer in asked_before(plan, 1, simple(3))][-2:] == [running, older]
+    assert [answer.check for answer in asked_before(plan, 1, simple(3))][-2:] == [running.name, older.name]
 
 
 def test_review_lists_refusals_then_warnings_then_passes() -> None:
     verdicts = {
-        "fine": Pass("fine", check=Check("fine")),
-        "warned": Pass("warned", warning=True, check=Check("warned")),
-        "refused": Refusal("refused", check=Check("refused")),
-        "silent": Pass("", check=Check("silent")),
+        "fine": Pass("fine", check="fine"),
+        "warned": Pass("warned", warning=True, check="warned"),
+        "refused": Refusal("refused", check="refused"),
+        "silent": Pass("", check="silent"),
     }
     table = [Precondition("test", (), lambda _: verdicts.values(), is_live=True)]
     answers = current_answers(table, facts_of(planned(), Request(NOBODY, FakeProvider())))
     assert [answer.reason for answer in answers] == ["refused", "warned", "fine"]
 
 
-def cluster_of(cluster_id: int | None, founds: int | None = None, place: str = "") -> Check:
-    return Check("same-cluster", {"cluster_id": cluster_id, "founds": founds, "place": place})
+def cluster_of(cluster_id: int | None, founds: int | None = None, place: str = "") -> CheckArgs:
+    return check_args("same-cluster", cluster_id=cluster_id, founds=founds, place=place)
 
 
-def of(name: str, members: list[int]) -> Check:
-    return Check(name, {"members": members})
+def of(name: str, members: list[int]) -> CheckArgs:
+    return check_args(name, members=members)
 
 
-def loss(*nodes: str, members: tuple[int, ...] = ()) -> Check:
-    return Check("quorum-after-loss", {"nodes": list(nodes), "members": list(members), "doing": "stopping"})
+def loss(*nodes: str, members: tuple[int, ...] = ()) -> CheckArgs:
+    return check_args("quorum-after-loss", nodes=list(nodes), members=list(members), doing="stopping")
 
 
 def aged(seconds: float, refresh: float = 1.0) -> ClusterState:
@@ -128,7 +133,7 @@ STRANGER = picture(
         (of("same-members", [1, 2]), changed(simple(3), members_error="no answer"), True, False, ""),
         (of("same-members", [1, 2, 9]), simple(3), False, False,
          "the membership has changed since the plan was made: n3 is new, 9 is gone"),
-        (Check("node-running", {"node": "n9"}), changed(simple(3), provider_error="no route"),
+        (check_args("node-running", node="n9"), changed(simple(3), provider_error="no route"),
          False, False, "the nodes could not be listed: no route"),
         (loss("n3"), simple(3), True, False, "without n3, 2 of 3 voters are healthy, failure tolerance 0"),
         (loss("n2", "n3"), simple(3, down=(3,)), False, True,
@@ -152,7 +157,7 @@ STRANGER = picture(
     ],
 )  # fmt: skip
 def test_guard_boundary_cases(
-    check: Check, state: ClusterState, ok: bool, overridable: bool, reason: str
+    check: CheckArgs, state: ClusterState, ok: bool, overridable: bool, reason: str
 ) -> None:
     verdict = evaluate(check, state)
     assert (verdict.ok, verdict.overridable) == (ok, overridable), verdict.reason

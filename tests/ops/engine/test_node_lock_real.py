@@ -42,7 +42,7 @@ def test_node_lock_blocks_plans_without_quorum_until_its_holder_exits(tmp_path: 
         try:
             assert other.stdout is not None and other.stdout.readline() == "held\n"
             plan = session.prepare("start-all")
-            (lock,) = (v for v in session.verdicts(plan) if v.check.name == "change-lock")
+            (lock,) = (v for v in session.verdicts(plan) if v.check == "change-lock")
             assert not lock.ok and "has locked the cluster: restore a snapshot" in lock.reason
             refused = session.execute(plan, override="demo")
             assert refused.outcome is Outcome.REFUSED, refused.message

@@ -56,7 +56,7 @@ def store_interrupted(session, plan):
 
 
 def failed_checks(session, plan):
-    return {verdict.check.name for verdict in session.verdicts(plan) if not verdict.ok}
+    return {verdict.check for verdict in session.verdicts(plan) if not verdict.ok}
 
 
 def refusals(session, make):

@@ -25,6 +25,7 @@ from etcdtui.providers.discovery import with_this_host
 from etcdtui.providers.ssh.provider import SshProvider
 from etcdtui.suggestions import Command
 from tests.cli.command import Cli, one_line
+from tests.ops.stored_args import step_args
 from tests.support.etcd import running
 from tests.support.pki import make_pki
 from tests.support.sshd import profile_of, sshds
@@ -71,7 +72,7 @@ def test_restarted_etcd_has_neither_our_terminal_nor_our_environment(tmp_path):
 
 
 def test_plan_is_not_resumed_without_its_other_hosts():
-    steps = [Step("node.start", {"node": node}, "", "") for node in (this_host_name(), "second")]
+    steps = [Step(step_args("node.start", node=node), "", "") for node in (this_host_name(), "second")]
     with (
         closing(SshProvider(SshProfile(name="here", this_host=True))) as provider,
         pytest.raises(GuardRefused, match=r"needs second \(use the same --ssh"),

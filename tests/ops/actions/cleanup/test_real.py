@@ -154,7 +154,7 @@ def test_take_over_removes_the_staged_restore(session, tmp_path):
 def test_backup_stays_for_the_undo_of_its_plan(session):
     plan = prepare(session, "settings-set", options={"settings": "max-wals=6"})
     plan = replace(plan, steps=(*plan.steps, wait_step("wait", HasQuorum(), 30)))
-    cut_off(session, plan, 1 + [step.is_a(Reconfigure) for step in plan.steps].index(True), NAME)
+    cut_off(session, plan, 1 + [isinstance(step.args, Reconfigure) for step in plan.steps].index(True), NAME)
     session.settled(fresh=True)
     with pytest.raises(GuardRefused, match="is needed"):
         session.prepare("cleanup", None, {"remove": "backup"})

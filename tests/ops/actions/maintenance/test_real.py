@@ -24,6 +24,7 @@ from tests.ops.actions.maintenance.filling import fill
 from tests.providers.local.support import etcdctl
 from tests.support.consoles import cluster, console, cut_off, do, prepare, ready
 from tests.support.etcd import FLUSH_EVERY_WRITE, freeze, raise_alarm
+from tests.support.notes import note_lines
 from tests.support.releases import DEBIAN
 from tests.support.timeouts import scaled_timeout
 from tests.support.tools import OLD_TOO
@@ -55,9 +56,9 @@ def test_compact_and_defragment_under_a_writer(tmp_path: Path, version: str) -> 
             )
             verbs = [step.verb for step in plan.steps]
             assert verbs == ["member.defrag"] * 2 + ["leader.move", "member.defrag", "wait"]
-            target = plan.steps[2].args["target"]
-            assert target in [step.args["member"] for step in plan.steps[:2]]
-            leader = plan.steps[3].args["member"]
+            target = plan.steps[2].args.target
+            assert target in [step.args.member for step in plan.steps[:2]]
+            leader = plan.steps[3].args.member
             assert leader == session.state().leader_id
             result = session.execute(plan, progress=lambda report: messages.append(report.text))
             assert result.outcome is Outcome.DONE, result.message
@@ -176,8 +177,8 @@ def test_compact_validates_revision_keep_and_time_options(tmp_path: Path) -> Non
         ):
             prepare(session, "compact", options={"last": 3600.0})
         recent = prepare(session, "compact", options={"last": 0.0})
-        assert recent.steps[0].args["revision"] in [revision for _, revision in session.state().history]
-        assert "writes of the last 0s are kept" in recent.consequences[0]
+        assert recent.steps[0].args.revision in [revision for _, revision in session.state().history]
+        assert "writes of the last 0s are kept" in note_lines(recent)[0]
         stale = [prepare(session, "compact", options={"revision": revision}) for revision in (3, 5)]
         assert do(session, "compact", revision=5).outcome is Outcome.DONE
         assert [session.execute(plan).outcome for plan in stale] == [Outcome.DONE] * 2
@@ -210,7 +211,7 @@ def test_compaction_review_counts_deleted_keys_and_space(tmp_path, monkeypatch, 
 
         def review(action, **options):
             session.fresh(5)
-            return "\n".join(prepare(session, action, options=options).consequences)
+            return "\n".join(note_lines(prepare(session, action, options=options)))
 
         text = review("compact", keep=2)
         assert "2 deleted keys can no longer be restored from history with undelete: secrets 2\n" in text
@@ -231,8 +232,8 @@ def test_compaction_review_counts_deleted_keys_and_space(tmp_path, monkeypatch, 
         plan = prepare(session, "free-space", options={"snapshot": True, "pause": 0})
         assert session.execute(plan).outcome is Outcome.REFUSED
         assert session.execute(plan, override=plan.cluster_name).outcome is Outcome.DONE
-        with opened_file(plan.steps[0].args["path"]) as file:
-            assert file.get(b"/late", plan.steps[1].args["revision"] - 2).value == b"v"
+        with opened_file(plan.steps[0].args.path) as file:
+            assert file.get(b"/late", plan.steps[1].args.revision - 2).value == b"v"
 
 
 def test_single_member_defrag_requires_an_override(tmp_path: Path) -> None:
@@ -251,7 +252,7 @@ def test_member_that_became_leader_transfers_leadership_before_defrag(tmp_path: 
     with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
         ready(session)
         plan = prepare(session, "defrag", options={"min_free_percent": 0, "min_free_bytes": 0, "pause": 0.0})
-        first = session.state().label(plan.steps[0].args["member"])
+        first = session.state().label(plan.steps[0].args.member)
         assert do(session, "move-leader", first).outcome is Outcome.DONE
         messages: list[str] = []
         done = session.execute(plan, progress=lambda report: messages.append(report.text))
@@ -353,7 +354,7 @@ def test_corrupt_alarm_is_disarmed_after_comparing_the_data(tmp_path: Path, vers
         raise_alarm(provider.seeds()[0], shot.members[0].id, "CORRUPT")
         wait_until(lambda: bool(session.fresh(3).alarms), "the alarm")
         plan = prepare(session, "disarm-alarm")
-        assert "CORRUPT" in plan.consequences[0]
+        assert "CORRUPT" in note_lines(plan)[0]
         messages: list[str] = []
         result = session.execute(plan, progress=lambda report: messages.append(report.text))
         assert result.outcome is Outcome.DONE, result.message
@@ -387,7 +388,7 @@ def test_lagging_member_is_not_defragmented(tmp_path: Path, monkeypatch: pytest.
         monkeypatch.setattr(session, "writer", late)
         monkeypatch.setattr(executors, "CATCH_UP_TIMEOUT", 0.0)
         plan = prepare(session, "defrag-member", last.name)
-        assert any("can damage a member of etcd 3.4.23 that lags" in s for s in plan.consequences)
+        assert any("can damage a member of etcd 3.4.23 that lags" in s for s in note_lines(plan))
         result = session.execute(plan)
         assert result.outcome is Outcome.FAILED
         assert f"{last.name} is catching up" in result.message

@@ -9,14 +9,15 @@ from etcdtui.errors import NotOffered
 from etcdtui.model.cluster import ClusterState, Member, RunState
 from etcdtui.model.findings.consistency import MEMBER_LAG_WARNING
 from etcdtui.ops.actions.members.checks import MAX_NODE_RESTARTS, RESTART_GRACE, member_name_in
+from etcdtui.ops.arguments.base import CheckArgs
 from etcdtui.ops.arguments.members import OfMember
-from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.providers.capabilities import is_managed, lifecycle_of
 from tests.model.state.states import at, seen, since
 from tests.ops.actions.members.planning import follows, with_node
 from tests.ops.random_worlds import peer
 from tests.ops.reviews import evaluate
+from tests.ops.stored_args import check_args
 from tests.ops.worlds import ManagingProvider
 
 NOBODY = ClusterState("lab", members_error="no answer")
@@ -32,16 +33,16 @@ def new(number: int = 51, **more: Any) -> dict[str, Any]:
     return {"member": None, "peer_urls": [peer(number)], "node": f"n{number}", **more}
 
 
-def allows(change: str, seat: dict[str, Any]) -> Check:
-    return Check("etcd-allows", {**seat, "change": change, "learner": seat.get("learner", True)})
+def allows(change: str, seat: dict[str, Any]) -> CheckArgs:
+    return check_args("etcd-allows", {**seat, "change": change, "learner": seat.get("learner", True)})
 
 
-def after(change: str, seat: dict[str, Any]) -> Check:
-    return Check("quorum-after-change", {**seat, "change": change, "learner": seat.get("learner", True)})
+def after(change: str, seat: dict[str, Any]) -> CheckArgs:
+    return check_args("quorum-after-change", {**seat, "change": change, "learner": seat.get("learner", True)})
 
 
-def counted(number: int, voters: int) -> Check:
-    return Check("voters-as-planned", ref(number, change="remove", voters=voters))
+def counted(number: int, voters: int) -> CheckArgs:
+    return check_args("voters-as-planned", ref(number, change="remove", voters=voters))
 
 
 LEARNER = seen(3, learner="answers")
@@ -83,28 +84,33 @@ LEARNER = seen(3, learner="answers")
         (after("remove", ref(3)), seen(3, down=(2,)), False, True,
          "removing n3 would leave 1 of 2 voters healthy, quorum is 2"),
         (after("remove", ref(3)), OLD_LIST, False, True, "quorum unknown"),
-        (Check("quorum-after-change", ref(7, change="remove")), seen(3), True, False, "afterwards: 3 of 3"),
+        (check_args("quorum-after-change", ref(7, change="remove")), seen(3), True, False,
+         "afterwards: 3 of 3"),
         (counted(3, 3), seen(3), True, False, "3 voters, as planned"),
         (counted(3, 2), seen(3), False, False, "3 voters instead of 2: the membership changed"),
         (counted(7, 2), seen(3), True, False, "n7 has already been removed"),
-        (Check("voters-as-planned", new(change="add", voters=2)), seen(3), False, False, "3 voters instead"),
+        (check_args("voters-as-planned", new(change="add", voters=2)), seen(3), False, False,
+         "3 voters instead"),
         (counted(3, 3), OLD_LIST, False, True, "quorum unknown"),
-        (Check("quorum-if-cut-off", {"member": 1}), seen(1), True, False,
+        (check_args("quorum-if-cut-off", member=1), seen(1), True, False,
          "quorum does not depend on this member"),
-        (Check("quorum-if-cut-off", {"member": 9}), LEARNER, True, False,
+        (check_args("quorum-if-cut-off", member=9), LEARNER, True, False,
          "quorum does not depend on this member"),
-        (Check("quorum-if-cut-off", {"member": 2}), seen(2), False, True, "if its peers cannot reach n2"),
-        (Check("quorum-if-cut-off", {"member": 2}), seen(3), True, False, "if its peers cannot reach n2"),
-        (Check("quorum-if-cut-off", {"member": 2}), OLD_LIST, False, True, "quorum unknown"),
-        (Check("holds-no-vote", ref(7)), seen(3), True, False, "n7 is no longer a member"),
-        (Check("holds-no-vote", ref(7)), OLD_LIST, False, True, "the member list is outdated: no answer"),
-        (Check("holds-no-vote", ref(2)), OLD_LIST, False, False, "n2 is a voter: remove it before its node"),
-        (Check("holds-no-vote", ref(7)), NOBODY, True, False, "n7 is no longer a member"),
-        (Check("holds-no-vote", ref(9)), LEARNER, True, False, "n9 does not count for quorum"),
-        (Check("holds-no-vote", ref(20)), seen(3, unstarted=1), True, False, "n20 does not count for quorum"),
+        (check_args("quorum-if-cut-off", member=2), seen(2), False, True, "if its peers cannot reach n2"),
+        (check_args("quorum-if-cut-off", member=2), seen(3), True, False, "if its peers cannot reach n2"),
+        (check_args("quorum-if-cut-off", member=2), OLD_LIST, False, True, "quorum unknown"),
+        (check_args("holds-no-vote", ref(7)), seen(3), True, False, "n7 is no longer a member"),
+        (check_args("holds-no-vote", ref(7)), OLD_LIST, False, True,
+         "the member list is outdated: no answer"),
+        (check_args("holds-no-vote", ref(2)), OLD_LIST, False, False,
+         "n2 is a voter: remove it before its node"),
+        (check_args("holds-no-vote", ref(7)), NOBODY, True, False, "n7 is no longer a member"),
+        (check_args("holds-no-vote", ref(9)), LEARNER, True, False, "n9 does not count for quorum"),
+        (check_args("holds-no-vote", ref(20)), seen(3, unstarted=1), True, False,
+         "n20 does not count for quorum"),
     ],
 )  # fmt: skip
-def test_guards(check: Check, state: ClusterState, ok: bool, overridable: bool, reason: str) -> None:
+def test_guards(check: CheckArgs, state: ClusterState, ok: bool, overridable: bool, reason: str) -> None:
     verdict = evaluate(check, state)
     assert (verdict.ok, verdict.overridable) == (ok, overridable), verdict.reason
     assert verdict.reason.startswith(reason), verdict.reason
@@ -120,73 +126,86 @@ BEHIND = 100_000
     ("check", "state", "found", "text"),
     [
         # (done, lost, hold)
-        (Check("etcd-allows", new(change="add", learner=True)), seen(3), (True, False, 0), "all members are"),
-        (Check("etcd-allows", new(change="add", learner=True)), since(seen(3), {2: 4.5}),
+        (check_args("etcd-allows", new(change="add", learner=True)), seen(3),
+         (True, False, 0), "all members are"),
+        (check_args("etcd-allows", new(change="add", learner=True)), since(seen(3), {2: 4.5}),
          (False, False, 0), "etcd requires members to be connected for 5 s"),
-        (Check("etcd-allows", new(change="add", learner=True)), seen(3, down=(3,)),
+        (check_args("etcd-allows", new(change="add", learner=True)), seen(3, down=(3,)),
          (False, True, RESTART_GRACE), "etcd says"),
-        (Check("member-listed", ref(9, voter=False)), LEARNER, (True, False, 0), "n9 is learner 9: 3 of 3"),
-        (Check("member-listed", ref(9, voter=True)), LEARNER, (False, False, 0), "n9 is still a learner"),
-        (Check("member-listed", ref(2, voter=True)), LEARNER, (True, False, 0), "n2 is voter 2"),
-        (Check("member-listed", new(voter=False)), LEARNER, (False, False, 0), "n51 is not in the member li"),
-        (Check("member-gone", ref(7)), seen(3), (True, False, 0), "n7 is no longer a member"),
-        (Check("member-gone", ref(7)), OLD_LIST, (False, False, 0), "n7 is still in the member list"),
-        (Check("member-gone", ref(2)), seen(3), (False, False, 0), "n2 is still in the member list"),
-        (Check("node-retired", ref(7)), seen(3), (True, False, 0), "n7 is no longer in the node list"),
-        (Check("node-retired", ref(2)), seen(3), (False, False, 0), "n2 is still in the node list"),
-        (Check("node-retired", ref(7)), replace(seen(3), provider_error="no route"),
+        (check_args("member-listed", ref(9, voter=False)), LEARNER,
+         (True, False, 0), "n9 is learner 9: 3 of 3"),
+        (check_args("member-listed", ref(9, voter=True)), LEARNER,
+         (False, False, 0), "n9 is still a learner"),
+        (check_args("member-listed", ref(2, voter=True)), LEARNER, (True, False, 0), "n2 is voter 2"),
+        (check_args("member-listed", new(voter=False)), LEARNER,
+         (False, False, 0), "n51 is not in the member li"),
+        (check_args("member-gone", ref(7)), seen(3), (True, False, 0), "n7 is no longer a member"),
+        (check_args("member-gone", ref(7)), OLD_LIST, (False, False, 0), "n7 is still in the member list"),
+        (check_args("member-gone", ref(2)), seen(3), (False, False, 0), "n2 is still in the member list"),
+        (check_args("node-retired", ref(7)), seen(3), (True, False, 0), "n7 is no longer in the node list"),
+        (check_args("node-retired", ref(2)), seen(3), (False, False, 0), "n2 is still in the node list"),
+        (check_args("node-retired", ref(7)), replace(seen(3), provider_error="no route"),
          (False, False, 0), "n7 is still in the node list"),
-        (Check("learner-in-sync", ref(9)), LEARNER, (True, False, 0), "n9 is in sync with the leader"),
-        (Check("learner-in-sync", ref(2)), LEARNER, (True, False, 0), "n2 is already a voter"),
-        (Check("learner-in-sync", ref(7)), LEARNER, (False, True, RESTART_GRACE), "n7 is not a member"),
-        (Check("learner-in-sync", ref(7)), OLD_LIST, (False, False, RESTART_GRACE), "n7 is not a member"),
-        (Check("learner-in-sync", ref(9)), seen(3, learner="silent"), (False, False, 0), "n9 is not respond"),
-        (Check("learner-in-sync", ref(9)), seen(3, learner="answers", leader=0),
+        (check_args("learner-in-sync", ref(9)), LEARNER, (True, False, 0), "n9 is in sync with the leader"),
+        (check_args("learner-in-sync", ref(2)), LEARNER, (True, False, 0), "n2 is already a voter"),
+        (check_args("learner-in-sync", ref(7)), LEARNER, (False, True, RESTART_GRACE), "n7 is not a member"),
+        (check_args("learner-in-sync", ref(7)), OLD_LIST,
+         (False, False, RESTART_GRACE), "n7 is not a member"),
+        (check_args("learner-in-sync", ref(9)), seen(3, learner="silent"),
+         (False, False, 0), "n9 is not respond"),
+        (check_args("learner-in-sync", ref(9)), seen(3, learner="answers", leader=0),
          (False, False, 0), "the leader is not responding"),
-        (Check("learner-in-sync", ref(9)), at(LEARNER, {9: 899}), (False, False, 0), "n9 is at raft index 8"),
-        (Check("learner-in-sync", ref(9)), at(LEARNER, {1: BEHIND, 9: BEHIND - MEMBER_LAG_WARNING}),
+        (check_args("learner-in-sync", ref(9)), at(LEARNER, {9: 899}),
+         (False, False, 0), "n9 is at raft index 8"),
+        (check_args("learner-in-sync", ref(9)), at(LEARNER, {1: BEHIND, 9: BEHIND - MEMBER_LAG_WARNING}),
          (True, False, 0), "n9 is in sync"),
-        (Check("learner-in-sync", ref(9)), at(LEARNER, {1: BEHIND, 9: BEHIND - MEMBER_LAG_WARNING - 1}),
+        (check_args("learner-in-sync", ref(9)), at(LEARNER, {1: BEHIND, 9: BEHIND - MEMBER_LAG_WARNING - 1}),
          (False, False, 0), "n9 is at raft index"),
-        (Check("learner-in-sync", ref(9)), follows(LEARNER, 9, 0),
+        (check_args("learner-in-sync", ref(9)), follows(LEARNER, 9, 0),
          (False, False, 0), "n9 is at raft index 1000 of 1000 and does not know the leader yet"),
-        (Check("learner-in-sync", ref(9)), with_node(LEARNER, 9, run_state=RunState.STOPPED, detail="exit 1"),
+        (check_args("learner-in-sync", ref(9)),
+         with_node(LEARNER, 9, run_state=RunState.STOPPED, detail="exit 1"),
          (False, True, RESTART_GRACE), "n9 is stopped (exit 1)"),
         # The plan does not specify the member's node.
-        (Check("learner-in-sync", {**ref(9), "node": None}), with_node(LEARNER, 9, run_state=FAILED),
+        (check_args("learner-in-sync", {**ref(9), "node": None}), with_node(LEARNER, 9, run_state=FAILED),
          (False, True, RESTART_GRACE), "n9 is failed"),
-        (Check("learner-in-sync", ref(9)), with_node(LEARNER, 9, run_state=FAILED),
+        (check_args("learner-in-sync", ref(9)), with_node(LEARNER, 9, run_state=FAILED),
          (False, True, RESTART_GRACE), "n9 is failed"),
         # Its service manager restarts it, so a few failures are tolerated.
-        (Check("learner-in-sync", ref(9)),
+        (check_args("learner-in-sync", ref(9)),
          with_node(LEARNER, 9, run_state=FAILED, restarts=MAX_NODE_RESTARTS - 1),
          (False, False, RESTART_GRACE), "n9 is failed"),
-        (Check("learner-in-sync", ref(9)),
+        (check_args("learner-in-sync", ref(9)),
          with_node(LEARNER, 9, run_state=FAILED, restarts=MAX_NODE_RESTARTS),
          (False, True, RESTART_GRACE), "n9 is failed"),
-        (Check("learner-in-sync", ref(9)), with_node(LEARNER, 9, run_state=RunState.FROZEN, restarts=1),
+        (check_args("learner-in-sync", ref(9)), with_node(LEARNER, 9, run_state=RunState.FROZEN, restarts=1),
          (False, True, RESTART_GRACE), "n9 is frozen"),
-        (Check("joined", ref(3, **JOINED)), seen(3), (True, False, 6), "n3 is a healthy voter for 6 s: 3 of"),
-        (Check("joined", ref(3, **JOINED)), since(seen(3), {1: 9, 2: 9, 3: 9}), (True, False, 6), ""),
-        (Check("joined", NEW_THIRD), since(seen(3), {1: 9, 2: 9, 3: 6}), (True, False, 1), ""),
-        (Check("joined", NEW_THIRD), since(seen(3), {1: 9, 2: 9, 3: 5}), (True, False, 6), ""),
-        (Check("joined", NEW_THIRD), since(seen(3), {1: 9, 2: 5, 3: 9}), (True, False, 6), ""),
-        (Check("joined", ref(7, **JOINED)), seen(3), (False, True, RESTART_GRACE), "n7 is not a member"),
-        (Check("joined", ref(9, **JOINED)), LEARNER, (False, False, 0), "n9 is still a learner"),
-        (Check("joined", ref(3, **JOINED)), seen(3, denied=(3,)),
+        (check_args("joined", ref(3, **JOINED)), seen(3),
+         (True, False, 6), "n3 is a healthy voter for 6 s: 3 of"),
+        (check_args("joined", ref(3, **JOINED)), since(seen(3), {1: 9, 2: 9, 3: 9}), (True, False, 6), ""),
+        (check_args("joined", NEW_THIRD), since(seen(3), {1: 9, 2: 9, 3: 6}), (True, False, 1), ""),
+        (check_args("joined", NEW_THIRD), since(seen(3), {1: 9, 2: 9, 3: 5}), (True, False, 6), ""),
+        (check_args("joined", NEW_THIRD), since(seen(3), {1: 9, 2: 5, 3: 9}), (True, False, 6), ""),
+        (check_args("joined", ref(7, **JOINED)), seen(3), (False, True, RESTART_GRACE), "n7 is not a member"),
+        (check_args("joined", ref(9, **JOINED)), LEARNER, (False, False, 0), "n9 is still a learner"),
+        (check_args("joined", ref(3, **JOINED)), seen(3, denied=(3,)),
          (False, False, 0), "n3 is not healthy yet: permission denied"),
-        (Check("joined", ref(3, **JOINED)), follows(seen(3), 3, 0),
+        (check_args("joined", ref(3, **JOINED)), follows(seen(3), 3, 0),
          (False, False, 0), "n3 is not healthy yet: it does not know the current leader yet"),
-        (Check("joined", ref(3, **JOINED)), seen(3, down=(2,)), (False, False, 0), "n3 is healthy; n2 is do"),
-        (Check("joined", {**ref(3, **JOINED), "apart": [2]}), seen(3, down=(2,)), (True, False, 6), "n3 is"),
-        (Check("joined", ref(3, **JOINED)), seen(3, down=(3,)), (False, True, RESTART_GRACE),
+        (check_args("joined", ref(3, **JOINED)), seen(3, down=(2,)),
+         (False, False, 0), "n3 is healthy; n2 is do"),
+        (check_args("joined", {**ref(3, **JOINED), "apart": [2]}), seen(3, down=(2,)),
+         (True, False, 6), "n3 is"),
+        (check_args("joined", ref(3, **JOINED)), seen(3, down=(3,)), (False, True, RESTART_GRACE),
          "n3 is stopped"),
-        (Check("peer-urls-set", ref(2)), seen(3), (True, False, 0), "n2 has http://10.0.0.2:2380"),
-        (Check("peer-urls-set", {**ref(2), "peer_urls": [peer(3)]}), seen(3), (False, False, 0), "n2"),
-        (Check("peer-urls-set", ref(7)), seen(3), (False, True, RESTART_GRACE), "7 is not a member"),
+        (check_args("peer-urls-set", ref(2)), seen(3), (True, False, 0), "n2 has http://10.0.0.2:2380"),
+        (check_args("peer-urls-set", {**ref(2), "peer_urls": [peer(3)]}), seen(3), (False, False, 0), "n2"),
+        (check_args("peer-urls-set", ref(7)), seen(3), (False, True, RESTART_GRACE), "7 is not a member"),
     ],
 )  # fmt: skip
-def test_verifications(check: Check, state: ClusterState, found: tuple[bool, bool, float], text: str) -> None:
+def test_verifications(
+    check: CheckArgs, state: ClusterState, found: tuple[bool, bool, float], text: str
+) -> None:
     result = run_check(check, state)
     assert (result.done, result.lost, result.stable_for) == found, result.text
     assert result.text.startswith(text), result.text

@@ -214,7 +214,7 @@ def test_interrupted_join_can_be_undone_or_resumed(
                 # A node that has stopped in the meantime is started again. Stop it gracefully: etcd 3.5.0 to
                 # 3.5.2 can lose a write if killed while applying it (etcd issue 13766). Wait until it serves,
                 # because before that any signal kills it.
-                started = next(n for n in provider.nodes() if n.name == plan.steps[3].args["node"])
+                started = next(n for n in provider.nodes() if n.name == plan.steps[3].args.node)
                 wait_until(partial(healthy, started.client_urls[0]), "it serves")
                 provider.lifecycle.plan_stop(started.name, 10).run()
             with console(provider, tmp_path) as second:

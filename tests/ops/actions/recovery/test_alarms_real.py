@@ -11,6 +11,7 @@ from etcdtui.ops.engine.plan import Outcome
 from tests.providers.local.support import etcdctl
 from tests.support.consoles import cluster, console, do, done, prepare, ready
 from tests.support.etcd import raise_alarm, running
+from tests.support.notes import note_lines
 from tests.support.tools import CURRENT, OLD_TOO
 from tests.support.waiting import wait_until
 
@@ -29,7 +30,7 @@ def fill(session, key):
 def restored(provider, session, file):
     etcdctl(provider, "snapshot", "save", str(file))
     plan = prepare(session, "restore", options={"snapshot": str(file)})
-    return " ".join(plan.consequences), session.execute(plan, override=provider.name)
+    return " ".join(note_lines(plan)), session.execute(plan, override=provider.name)
 
 
 @pytest.mark.timeout(120)

@@ -17,7 +17,7 @@ from etcdtui.model.cluster import RunState
 from etcdtui.model.releases.versions import Version, force_new_cluster_is_safe, parse_version
 from etcdtui.model.state.membership import cluster_id, member_id
 from etcdtui.model.wire import encode
-from etcdtui.ops.arguments.recovery import REVISION_BUMP, RestoreNode
+from etcdtui.ops.arguments.recovery import REVISION_BUMP, ForceNewCluster, RestoreNode
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.plan import Outcome, Plan, all_args
 from etcdtui.providers.capabilities import NewNode
@@ -28,12 +28,13 @@ from etcdtui.suggestions import Command
 from tests.ops.actions.recovery.stores import NAME, saved, value
 from tests.providers.local.support import etcdctl, node
 from tests.support.consoles import cluster, console, cut_off, do, done, prepare, ready
+from tests.support.notes import note_lines
 from tests.support.tools import OLD_TOO, release
 from tests.support.waiting import wait_until
 
 
 def refusing(session: Session, plan: Plan) -> set[str]:
-    return {verdict.check.name for verdict in session.verdicts(plan) if not verdict.ok}
+    return {verdict.check for verdict in session.verdicts(plan) if not verdict.ok}
 
 
 @pytest.mark.timeout(120)
@@ -44,8 +45,8 @@ def test_snapshot_becomes_a_new_cluster_on_the_same_nodes(tmp_path: Path, versio
         file = saved(session, tmp_path / "saved")
         plan = prepare(session, "restore", options={"snapshot": file})
         assert Plan.from_json(plan.to_json()) == plan
-        assert plan.consequences[0].startswith("writes after revision")
-        assert ": 1 revision, the cluster is at" in plan.consequences[0]
+        assert note_lines(plan)[0].startswith("writes after revision")
+        assert ": 1 revision, the cluster is at" in note_lines(plan)[0]
         verdict = session.verdicts(plan)[0]
         assert not verdict.ok
         assert "restoring n1, n2 and n3 would leave 0 of 3 voters healthy" in verdict.reason
@@ -123,12 +124,12 @@ def test_node_that_restarted_during_an_interrupted_restore_is_stopped_again(tmp_
             plan = prepare(session, "restore", options={"snapshot": file})
             cut_off(session, plan, 6, NAME)
         assert plan.steps[5].verb == "data.shelve"
-        late = plan.steps[6].args["node"]
+        late = plan.steps[6].args.node
         provider.lifecycle.plan_start(late).run()
         with console(provider, tmp_path) as later:
             wait_until(lambda: bool(later.changes.interrupted()), "it is recognized")
             rest = later.changes.resume(later.changes.interrupted()[0])
-            assert (rest.steps[0].verb, rest.steps[0].args["node"]) == ("node.stop", late)
+            assert (rest.steps[0].verb, rest.steps[0].args.node) == ("node.stop", late)
             result = later.execute(rest)
             assert result.outcome is Outcome.DONE, result.message
             assert later.fresh(3).cluster_id == plan.founds
@@ -146,8 +147,8 @@ def test_cluster_with_no_responding_member_is_restored(tmp_path: Path) -> None:
         shutil.rmtree(tmp_path / "c" / "n2")
         with console(provider, tmp_path) as session:
             plan = prepare(session, "restore", options={"snapshot": file, "revision_bump": 0})
-            assert "the cluster is at" in plan.consequences[0]
-            held = {line.partition(": ")[0]: line for line in plan.consequences[1:4]}
+            assert "the cluster is at" in note_lines(plan)[0]
+            held = {line.partition(": ")[0]: line for line in note_lines(plan)[1:4]}
             assert held["n2"].endswith("holds no data") and held["n1"].startswith("n1: revision"), held
             assert "the member list could not be read" in session.execute(plan).message
             result = session.execute(plan, override=NAME)
@@ -164,7 +165,7 @@ def test_restore_refuses_a_damaged_or_changed_file(tmp_path: Path) -> None:
         with pytest.raises(Exception, match=r"torn\.db: (damaged|incomplete)"):
             prepare(session, "restore", options={"snapshot": str(torn)})
         plan = prepare(session, "restore", options={"snapshot": str(file)})
-        other = replace(plan, steps=(replace(plan.steps[0], args={**plan.steps[0].args, "sha256": "0"}),))
+        other = replace(plan, steps=(plan.steps[0].with_fields(sha256="0"),))
         assert "the file has changed since the plan was made" in session.execute(other, override=NAME).message
 
 
@@ -220,7 +221,7 @@ def test_cluster_is_recovered_from_its_survivor(tmp_path: Path, version: str) ->
             prepare(session, "recover-quorum", options={"node": "n2"})
         plan = prepare(session, "recover-quorum")
         # The other nodes' data is archived before the survivor's is rewritten.
-        assert [(step.verb, step.args.get("node")) for step in plan.steps] == [
+        assert [(step.verb, step.args.stored().get("node")) for step in plan.steps] == [
             ("node.stop", "n1"), ("data.shelve", "n2"), ("data.shelve", "n3"),
             ("data.shelve", "n1"), ("data.copy", "n1"), ("node.start", "n1"),
             ("wait", None), ("alarm.clear", None), ("write.prove", None),
@@ -372,7 +373,7 @@ def test_cluster_whose_members_have_changed_is_recovered(tmp_path: Path, version
         before = provider.inspector.inspect_data("n1")
         plan = prepare(session, "recover-quorum", options={"node": "n1"})
         assert (
-            any(text.startswith("afterwards the cluster has the same ID") for text in plan.consequences)
+            any(text.startswith("afterwards the cluster has the same ID") for text in note_lines(plan))
             == same
         )
         done(session.execute(plan, override=NAME))
@@ -403,7 +404,7 @@ def test_recovery_started_by_an_older_version_is_resumed(tmp_path: Path) -> None
         wait_until(lambda: len(session.fresh(3).answers) == 1, "two are gone")
         plan = prepare(session, "recover-quorum", options={"node": "n1"})
         start = next(step for step in plan.steps if step.verb == "node.start")
-        force = replace(start, verb="node.force-new", undo=start.undo)
+        force = replace(start, args=ForceNewCluster(start.node), undo=start.undo)
         plan = replace(plan, steps=tuple(force if step is start else step for step in plan.steps))
         cut_off(session, plan, plan.steps.index(force), NAME)
         data, archived = tmp_path / "c/n1", tmp_path / f"c/aside/n1-{plan.id}/n1"

@@ -33,7 +33,7 @@ def test_discarding_writes_to_a_restored_cluster_requires_acceptance(tmp_path: P
             plan = prepare(session, "restore", options={"snapshot": saved(session, tmp_path / "saved")})
             starts = [number for number, step in enumerate(plan.steps) if step.verb == "node.start"]
             cut_off(session, plan, starts[2], NAME)
-        serving = [plan.steps[number].args["node"] for number in starts[:2]]
+        serving = [plan.steps[number].args.node for number in starts[:2]]
         with console(provider, tmp_path) as later:
             wait_until(lambda: later.fresh(3).leader_id is not None, "two of three serve")
             put(provider, serving[0], 100)
@@ -61,7 +61,7 @@ def test_undo_stops_externally_started_nodes_and_requires_acceptance(tmp_path: P
             plan = prepare(session, "restore", options={"snapshot": saved(session, tmp_path / "saved")})
             starts = [number for number, step in enumerate(plan.steps) if step.verb == "node.start"]
             cut_off(session, plan, starts[0], NAME)
-        serving = [plan.steps[number].args["node"] for number in starts[:2]]
+        serving = [plan.steps[number].args.node for number in starts[:2]]
         with console(provider, tmp_path) as later:
 
             def serve() -> None:
@@ -79,7 +79,7 @@ def test_undo_stops_externally_started_nodes_and_requires_acceptance(tmp_path: P
             assert " 100 writes that the old data lacks" in refused.message
             serve()
             back = later.changes.undo(interrupted)
-            first = {step.args["node"] for step in back.steps[:2] if step.verb == "node.stop"}
+            first = {step.args.node for step in back.steps[:2] if step.verb == "node.stop"}
             assert first == set(serving)
             done(later.execute(back, accept_data_loss=True))
             assert ready(later).cluster_id == old
@@ -95,7 +95,7 @@ def test_resume_requires_acceptance_if_the_old_cluster_accepted_writes(tmp_path:
             plan = prepare(session, "restore", options={"snapshot": saved(session, tmp_path / "saved")})
             archives = [number for number, step in enumerate(plan.steps) if step.verb == "data.shelve"]
             cut_off(session, plan, archives[1], NAME)
-        others = [plan.steps[number].args["node"] for number in archives[1:]]
+        others = [plan.steps[number].args.node for number in archives[1:]]
         with console(provider, tmp_path) as later:
             wait_until(lambda: bool(later.changes.interrupted()), "it is recognized")
             (interrupted,) = later.changes.interrupted()

@@ -11,6 +11,7 @@ from tests.ops.actions.recovery.stores import swap, v2_cluster
 from tests.providers.local.support import etcdctl
 from tests.support.aged_state import Gateway
 from tests.support.consoles import cut_off, do, done, prepare, ready
+from tests.support.notes import note_lines
 from tests.support.waiting import wait_until
 
 pytestmark = pytest.mark.timeout(240)
@@ -32,7 +33,7 @@ def test_recovery_keeps_values_and_indexes_also_for_new_members(tmp_path, versio
         node = swap(gateway, 3)
         kill(provider, session, "n1", "n2", *["n3"] * (not has_changed))
         plan = prepare(session, "recover-quorum", options={"node": "n1", "directory": str(tmp_path)})
-        assert "1 v2 key (/pg/config)" in plan.consequences[-1]
+        assert "1 v2 key (/pg/config)" in note_lines(plan)[-1]
         done(session.execute(plan, override="demo"))
         done(do(session, "add-member", override="demo"))
         for row in ready(session, 2).voters:
@@ -44,10 +45,10 @@ def test_restore_keeps_keys_that_were_written_after_the_review_and_before_a_resu
     with v2_cluster(tmp_path, 1) as (provider, session, gateway):
         etcdctl(provider, "snapshot", "save", str(tmp_path / "saved.db"))
         plan = prepare(session, "restore", options={"snapshot": str(tmp_path / "saved.db")})
-        assert not [line for line in plan.consequences if "v2 key" in line]
+        assert not [line for line in note_lines(plan) if "v2 key" in line]
         node = swap(gateway, 2)
         cut_off(session, plan, [step.verb for step in plan.steps].index("data.shelve"), "demo")
-        (carried,) = (Path(step.args["path"]) for step in plan.steps if step.verb == "v2.save")
+        (carried,) = (Path(step.args.path) for step in plan.steps if step.verb == "v2.save")
         assert session.interrupted() and carried.exists()
         provider.lifecycle.plan_start("n1").run()
         ready(session, 1)
@@ -75,9 +76,7 @@ def test_first_v2_key_is_kept_if_the_settings_cannot_be_read(tmp_path, monkeypat
 def test_losing_keys_needs_consent_unless_the_snapshot_has_them(tmp_path, monkeypatch):
     def loss(snapshot):
         plan = prepare(session, "restore", options={"snapshot": str(snapshot)})
-        return " ".join(
-            refusal.reason for refusal in session.verdicts(plan) if refusal.check.name == "data-kept"
-        )
+        return " ".join(refusal.reason for refusal in session.verdicts(plan) if refusal.check == "data-kept")
 
     def no_etcd(*args):
         raise NodeError("no etcd")

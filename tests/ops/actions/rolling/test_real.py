@@ -12,6 +12,7 @@ from etcdtui.ops.engine.plan import Outcome
 from tests.ops.actions.rolling.contexts import context_of
 from tests.ops.actions.rolling.planning import verbs
 from tests.ops.reviews import run
+from tests.ops.stored_args import step_args
 from tests.providers.local.support import demo, etcdctl, healthy, wait_healthy
 from tests.support.etcd import freeze
 from tests.support.timeouts import scaled_timeout
@@ -36,7 +37,9 @@ def test_rolling_restart_loses_no_writes(tmp_path: Path, count: int, version: st
         after = {n.name: n.pid for n in provider.nodes()}
         assert all(after[name] not in (None, pid) for name, pid in before.items())
         assert context.fresh(5).leader_id not in (None, leader)
-        again = EXECUTORS["leader.move"]({"from": leader, "target": plan.member_ids[0]}, context)
+        again = EXECUTORS["leader.move"](
+            step_args("leader.move", {"from": leader, "target": plan.member_ids[0]}), context
+        )
         assert again.endswith("leads already")
         assert tally.lost == ()
         assert tally.acknowledged > 100 / scaled_timeout(1)

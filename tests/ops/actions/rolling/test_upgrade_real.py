@@ -23,6 +23,7 @@ from etcdtui.providers.local.demo import open_demo
 from etcdtui.providers.local.provider import LocalProvider
 from tests.ops.actions.rolling.contexts import context_of
 from tests.ops.reviews import facts_of, run
+from tests.ops.stored_args import step_args
 from tests.providers.local.support import QUICK, demo, wait_healthy
 from tests.support.consoles import cluster, console, do, done, prepare, ready
 from tests.support.etcd import etcdctl, running
@@ -46,7 +47,7 @@ def test_downgrade_is_refused_if_etcdctl_cannot_report_its_status(tmp_path: Path
         context = DirectContext(OldEtcdctl(started), AuditLog(tmp_path / "audit.jsonl"), read_timeout=10)
         for verb in ("downgrade.validate", "downgrade.enable", "downgrade.cancel"):
             with pytest.raises(Refused, match="n1: its etcdctl does not report"):
-                EXECUTORS[verb]({"version": "3.5"}, context)
+                EXECUTORS[verb](step_args(verb, version="3.5"), context)
 
 
 def ran(provider: LocalProvider) -> dict[str, str]:

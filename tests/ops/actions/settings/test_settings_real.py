@@ -10,6 +10,7 @@ from etcdtui.ops.engine.plan import Outcome
 from etcdtui.runtime.monitoring.defrag_schedule import defragment_if_needed
 from tests.chaos.stage import staged
 from tests.support.consoles import cluster, console, do, done, prepare, ready
+from tests.support.notes import note_lines
 from tests.support.waiting import wait_until
 
 pytestmark = pytest.mark.slow
@@ -23,7 +24,7 @@ def test_quota_is_raised_under_nospace_and_a_member_that_does_not_start_is_rolle
             for number in range(1000):
                 session.writer(member).put(b"%d" % number, b"x" * 100_000, 5)
         wait_until(lambda: bool(session.fresh(5).alarms), "NOSPACE")
-        assert "settings set" in " ".join(prepare(session, "free-space").consequences)
+        assert "settings set" in " ".join(note_lines(prepare(session, "free-space")))
         with pytest.raises(UsageError, match="would block all writes"):
             prepare(session, "settings-set", options={"settings": "quota-backend-bytes=1MB"})
 
@@ -36,7 +37,7 @@ def test_quota_is_raised_under_nospace_and_a_member_that_does_not_start_is_rolle
         with pytest.raises(UsageError, match="n1: etcd rejects the settings"):
             prepare(session, "settings-set", options={"settings": "auth-token=jwt,priv-key=missing"})
         plan = prepare(session, "settings-set", options={"settings": "max-request-bytes=1000"})
-        assert "max-request-bytes=1000 is below 256KiB" in " ".join(plan.consequences)
+        assert "max-request-bytes=1000 is below 256KiB" in " ".join(note_lines(plan))
 
         result = do(
             session,

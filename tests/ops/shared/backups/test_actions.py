@@ -22,6 +22,7 @@ from etcdtui.providers.operation import Operation
 from tests.model.build import snapshot, up
 from tests.ops.actions.nodes.planning import Bare
 from tests.ops.shared.backups.conftest import SavedMember
+from tests.ops.stored_args import step_args
 from tests.support.object_storage import BUCKET
 
 CLUSTER = snapshot([up(1, revision=40)])
@@ -42,7 +43,7 @@ def test_form_proposes_the_settings_of_the_profile() -> None:
 @pytest.mark.parametrize(("options", "keep"), [({}, 14), ({"keep": 0}, 0)])
 def test_plan_without_a_form_uses_the_settings_of_the_profile(options, keep) -> None:
     (step,) = SNAPSHOT_SAVE.plan(request(Snapshots("s3://bucket/prod/", keep=14), **options)).steps
-    assert (step.args["place"], step.args["keep"]) == ("s3://bucket/prod/", keep)
+    assert (step.args.place, step.args.keep) == ("s3://bucket/prod/", keep)
 
 
 @pytest.mark.parametrize(
@@ -55,7 +56,7 @@ def test_plan_without_a_form_uses_the_settings_of_the_profile(options, keep) -> 
 )
 def test_keep_of_the_profile_spares_named_files_elsewhere(options, is_spared) -> None:
     (step,) = SNAPSHOT_SAVE.plan(request(Snapshots("s3://bucket/prod/", keep=14), **options)).steps
-    assert step.args.get("spares_named", False) is is_spared
+    assert step.args.stored().get("spares_named", False) is is_spared
 
 
 def test_action_saves_to_an_address_and_prunes(any_s3: None, saved: Path) -> None:
@@ -83,7 +84,10 @@ def test_database_of_a_stopped_node_is_saved_with_a_record(saved: Path, tmp_path
     args = {"node": "n1", "path": str(path), "cluster": "prod", "cluster_id": "c1"}
     context = SimpleNamespace(provider=provider, state=lambda: ClusterState("prod"))
     for _ in range(2):
-        assert "SHA-256 verified" in StepResult.of(EXECUTORS["data.salvage"](args, context)).text
+        assert (
+            "SHA-256 verified"
+            in StepResult.of(EXECUTORS["data.salvage"](step_args("data.salvage", args), context)).text
+        )
     origin = origin_of(path)
     assert (origin.member, origin.revision, origin.number) == ("n1", 41, 1)
 

@@ -9,7 +9,7 @@ import pytest
 from etcdtui.errors import GuardRefused, Refused
 from etcdtui.model.notes import Topic
 from etcdtui.ops.arguments.access import ClientsKeepAccess
-from etcdtui.ops.engine.answers import Check, Lift, Refusal
+from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.shared.clients import lockout
 from etcdtui.providers.endpoints import EndpointsProvider
 from tests.cli.command import Cli
@@ -171,5 +171,5 @@ def test_unreadable_keys_do_not_pass_the_guard(tmp_path, monkeypatch):
         for setting in ("max-request-bytes=512KiB", "enable-grpc-gateway=false"):
             plan = prepare(session, "settings-set", options={"settings": setting})
             assert "too many requests" in plan.notes[0].text
-            check = Check(ClientsKeepAccess.check)
+            check = ClientsKeepAccess.name
             assert Refusal(plan.notes[0].text, Lift.WAIVER, check=check) in plan.refusals

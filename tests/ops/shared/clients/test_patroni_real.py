@@ -11,11 +11,12 @@ from etcdtui.etcd import patroni
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.shared.clients.patroni import interrupts_quorum
 from tests.ops.reviews import review as answers_to
-from tests.ops.stored_args import stored_args
+from tests.ops.stored_args import step_args
 from tests.ops.worlds import simple
 from tests.support.aged_state import Gateway, agreed_state
 from tests.support.consoles import cluster, console, prepare, ready
 from tests.support.etcd import etcdctl
+from tests.support.notes import note_lines
 from tests.support.tools import OLD
 from tests.support.waiting import wait_until
 
@@ -49,8 +50,7 @@ def put(api, values):
 def test_quorum_is_followed_through_the_steps(size, down, steps, interrupts):
     pairs = (word.split(":") for word in steps.split())
     plan = [
-        Step(verb, stored_args(verb, node=f"n{n}", restart="rolling", learner=False), "", "")
-        for verb, n in pairs
+        Step(step_args(verb, node=f"n{n}", restart="rolling", learner=False), "", "") for verb, n in pairs
     ]
     assert interrupts_quorum(plan, simple(size, down)) is interrupts
 
@@ -63,7 +63,7 @@ def test_review_depends_on_quorum_pause_and_failsafe_mode(tmp_path):
     ):
 
         def review(action, node="", **options):
-            lines = prepare(session, action, node, options).consequences
+            lines = note_lines(prepare(session, action, node, options))
             return "\n".join(line for line in lines if "Patroni (" in line)
 
         api = session.writer(ready(session).leader_id)
@@ -82,7 +82,7 @@ def test_review_depends_on_quorum_pause_and_failsafe_mode(tmp_path):
 
         def against_restore():
             plan = prepare(session, "restore", options={"snapshot": snapshot})
-            return [a.reason for a in answers_to(plan, session.state()) if a.check.name == "patroni-state"]
+            return [a.reason for a in answers_to(plan, session.state()) if a.check == "patroni-state"]
 
         snapshot = str(tmp_path / "saved.db")
         put(api, {"/service/shop/leader": "pg1"})

@@ -15,6 +15,7 @@ from tests.ops.actions.recovery.stores import NAME, saved, value
 from tests.ops.shared.copies.by_hand import command_of, loses, put, restore_by_hand, run_by_hand
 from tests.providers.local.support import node
 from tests.support.consoles import cluster, console, cut_off, do, done, prepare, ready
+from tests.support.notes import note_lines
 from tests.support.tools import CURRENT, OLD
 
 pytestmark = pytest.mark.timeout(240)
@@ -164,7 +165,7 @@ def test_restore_under_a_busy_writer_is_resumed_without_consent(tmp_path):
             interrupt_restore(session, tmp_path, "data.shelve")
             plan = session.resume(*session.interrupted())
             assert plan.mode is Mode.RESUMED
-            assert any("will be lost: the old data is at revision" in text for text in plan.consequences)
+            assert any("will be lost: the old data is at revision" in text for text in note_lines(plan))
             done(session.execute(plan))
         finally:
             stop.set()

@@ -159,7 +159,7 @@ def test_rebuild_mounts_no_volume_of_a_lost_pod(poll):
     recovery = plan(provider, state, "recover-quorum")
     recovery = with_lost_pods(recovery, provider, state, "etcd-2", may_probe=False)
     steps = {step.verb: step for step in recovery.steps}
-    assert steps["nodes.stop"].args == {"hold": True, "fence": ["etcd-1"]}
+    assert steps["nodes.stop"].args.stored() == {"hold": True, "fence": ["etcd-1"]}
     assert "restore.stage" not in steps
     assert recovery.steps[recovery.undone_before].verb == "nodes.start"
 
@@ -287,7 +287,7 @@ def test_pod_that_cannot_be_halted_is_replaced_only_with_an_override(poll, monke
     made = plan(provider, state, "replace-member", "etcd-2")
     (refusal,) = (verdict for verdict in review(made, state) if not verdict.ok)
     assert refusal.overridable and "etcd-2 cannot be halted" in refusal.reason
-    assert not any(step.verb == "node.halt" or step.args.get("halt") for step in made.steps)
+    assert not any(step.verb == "node.halt" or step.args.stored().get("halt") for step in made.steps)
 
 
 def test_read_only_session_inspects_data_without_creating_a_pod(poll, monkeypatch):

@@ -7,7 +7,7 @@ import pytest
 from etcdtui.errors import GuardRefused
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.unknown import Unknown
-from etcdtui.ops.arguments.nodes import PodReturns, RestartNode
+from etcdtui.ops.arguments.nodes import RestartNode
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.shared.nodes.comeback import check_comeback
@@ -71,7 +71,7 @@ def test_working_pods_keep_their_template_while_the_new_one_fails(offline, reaso
     assert [finding.remedies for finding in findings if finding.code is Code.POD_OUTDATED] == [()]
     for node, expected in (("etcd-0", is_guarded), ("etcd-2", False)):
         plan = reviewed(plan_of(RestartNode(node, "")), Request(state, provider), check_comeback)
-        assert any(refusal.check.is_a(PodReturns) for refusal in plan.refusals) == expected
+        assert any(refusal.check == "pod-returns" for refusal in plan.refusals) == expected
 
 
 def test_terminating_and_scaled_away_pods_are_stopping(offline):  # noqa: F811
