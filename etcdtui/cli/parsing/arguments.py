@@ -2,11 +2,10 @@
 
 import argparse
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from typing import Any, NoReturn, override
 
 from etcdtui.cli import log_file
-from etcdtui.cli.output.printing import print_error
 from etcdtui.cli.parsing.help import (
     CLUSTER_OPTIONS,
     GENERAL_OPTIONS,
@@ -19,7 +18,6 @@ from etcdtui.config import profiles
 from etcdtui.errors import UsageError
 from etcdtui.model.durations import parse_duration
 from etcdtui.model.text import as_sentence
-from etcdtui.renamed import current_name_of
 lazy from etcdtui.cli.consent import parse_checks
 lazy from etcdtui.config.yaml_tree import did_you_mean
 
@@ -57,8 +55,8 @@ class Parser(argparse.ArgumentParser):
         return None if not is_own and self.takes_flag(word) else super()._parse_optional(word)
 
     def parse_args(self, args: Any = None, namespace: Any = None) -> Any:
-        """Parse a full command line. Old command and flag names from earlier releases are accepted too."""
-        parsed, rest = self.parse_known_args(_with_current_names(args or ()), namespace)
+        """Parse a full command line."""
+        parsed, rest = self.parse_known_args(list(args or ()), namespace)
         if rest:
             command = parsed.command.removesuffix("-node")
             raise UsageError(f"unrecognized arguments: {' '.join(rest)}", f"{self.prog} {command} --help")
@@ -103,21 +101,6 @@ class Parser(argparse.ArgumentParser):
     def error(self, message: str) -> NoReturn:
         """Raise UsageError instead of printing the usage."""
         raise UsageError(message, f"{self.prog} --help")
-
-
-def _with_current_names(args: Sequence[str]) -> list[str]:
-    """Replace old command and flag names with their current names, and print a notice for each."""
-    if not args:
-        return []
-    words = [current_name_of("command", args[0]), *args[1:]]
-    end = words.index("--") if "--" in words else len(words)
-    for number, word in enumerate(words[1:end], 1):
-        flag, equals, value = word.partition("=")
-        words[number] = f"{current_name_of(words[0], flag)}{equals}{value}"
-    for old, new in zip(args, words, strict=True):
-        if old != new:
-            print_error(f"{old.partition('=')[0]} is now called {new.partition('=')[0]}")
-    return words
 
 
 def add_command(commands: Subparsers, name: str, text: str) -> Parser:

@@ -26,7 +26,6 @@ from etcdtui.cli.parsing.arguments import (
 from etcdtui.cli.parsing.help import AllCommands
 from etcdtui.cli.version import version_line
 from etcdtui.config import profiles
-from etcdtui.renamed import current_name_of
 lazy from etcdtui.cli.commands.undelete import add_commands
 lazy from etcdtui.cli.parsing.action_arguments import add_action, add_actions
 lazy from etcdtui.ops.actions.certs.actions import RENEW, RENEW_KUBEADM, ROTATE_CA
@@ -53,7 +52,6 @@ def build_parser(asked: str = "") -> Parser:
     parser.add_argument("--version", action="version", version=version_line())
     parser.add_argument("--help-all", action=AllCommands, nargs=0, help="list all commands")
     commands = parser.add_subparsers(dest="command", metavar="COMMAND", required=True)
-    asked = current_name_of("command", asked)
     known = any(asked in names for names, _ in _COMMANDS)
     if not known and _actions(commands, asked):
         return parser
