@@ -757,7 +757,3 @@ class ClusterState:
         row = self.row_of_member(member_id)
         named = row is not None and row.name and row.reading.route is not Route.PROXY
         return row.name if row is not None and named else f"{member_id:x}"
-
-
-ClusterSnapshot = ClusterState
-"""The former name. The recipes of earlier releases use it."""

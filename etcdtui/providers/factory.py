@@ -25,7 +25,6 @@ from etcdtui.providers.base import (
 )
 from etcdtui.providers.certs.client import load_tls
 from etcdtui.providers.endpoints import EndpointsProvider
-from etcdtui.providers.released.shapes import adapt
 from etcdtui.user_files import first_line, read_user_file, user_path
 lazy from etcdtui.config.remote import KubeProfile, SshProfile
 lazy from etcdtui.model.bootstrap.plan import Bootstrap
@@ -140,7 +139,7 @@ def create_provider(
     profile: Profile, environ: Mapping[str, str], ask: AskPassword | None, prompter: Prompter | None
 ) -> Provider:
     """Like `open_provider`, without its imports. `connect_and_import` must follow in the main thread."""
-    provider = adapt(_open(profile, environ, ask, prompter))
+    provider = _open(profile, environ, ask, prompter)
     provider.is_ad_hoc = profile.is_ad_hoc
     provider.former_names = profile.former_names
     if isinstance(provider, LoggedIn):
@@ -150,7 +149,7 @@ def create_provider(
 
 def _open(
     profile: Profile, environ: Mapping[str, str], ask: AskPassword | None, prompter: Prompter | None
-) -> object:
+) -> Provider:
     if isinstance(profile, EndpointsProfile):
         return _endpoints(profile, environ, ask)
     if isinstance(profile, LocalProfile):
