@@ -187,7 +187,7 @@ def doctor(args: argparse.Namespace) -> int:
 
 
 def _permission_object(finding: Finding) -> dict[str, object]:
-    """Return the JSON object of a finding of `doctor`. The fields that are always empty are released."""
+    """Return the JSON object of a finding of `doctor`. The manual lists its empty fields too."""
     return {
         "check": finding.check, "severity": finding.severity, "code": finding.code,
         "message": finding.message, "remedy": finding.remedy, "row": finding.row, "cause": finding.cause,
