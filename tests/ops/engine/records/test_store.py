@@ -1,5 +1,6 @@
 """The plan store when several consoles share it."""
 
+import json
 import os
 import subprocess
 import sys
@@ -10,10 +11,17 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.ops.engine.plan import Mode, Plan
+from etcdtui.model.location import Location
+from etcdtui.model.notes import warning
+from etcdtui.ops.arguments.cluster import Settled
+from etcdtui.ops.arguments.members import ArchiveOldData
+from etcdtui.ops.arguments.nodes import StopNode
+from etcdtui.ops.arguments.rolling import HealthyAgain
+from etcdtui.ops.engine.plan import Mode, Plan, Step, bind_member
 from etcdtui.ops.engine.plan_migration import interrupted_plan
 from etcdtui.ops.engine.records import store
-from etcdtui.ops.engine.records.store import MAX_FINISHED, PlanStore
+from etcdtui.ops.engine.records.store import MAX_FINISHED, PlanStore, read_file
+from etcdtui.ops.registry import find_action
 
 
 def test_plans_can_be_retired_concurrently(tmp_path: Path) -> None:
@@ -74,6 +82,7 @@ def test_process_hidden_by_hidepid_is_not_considered_dead(hidepid: int) -> None:
     root = store.current().to_json()
     gone = {**root, "pid": 2**22 - 1}
     script = f"""
+import json
 import os
 from etcdtui.ops.engine.records.store import current
 from etcdtui.providers.process_identity import ProcessIdentity
@@ -85,3 +94,55 @@ print(root.alive, gone.alive, current().alive)
     argv = ["unshare", "--mount", "sh", "-c", mounted, sys.executable, script]
     done = subprocess.run(argv, capture_output=True, text=True, timeout=60, check=False)
     assert done.stdout.split() == ["True", "False", "True"], done.stderr
+
+
+def read_format_5(tmp_path, action="stop-node", steps=(), **fields):
+    stored = {
+        "id": "p",
+        "action": action,
+        "title": "",
+        "cluster_name": "demo",
+        "cluster_id": 1,
+        "steps": steps,
+    }
+    file = tmp_path / "plan.json"
+    file.write_text(json.dumps({"format": 5, "plan": {**stored, "options": {}, **fields}}))
+    return read_file(file)
+
+
+def test_place_and_consequences_of_an_old_plan_become_its_location_and_notes(tmp_path):
+    plan = read_format_5(tmp_path, place="kube:7f1a", consequences=["warning: n2 leads", "  a line"])
+
+    assert plan.location == Location(uid="kube:7f1a")
+    assert plan.notes == (replace(warning("n2 leads"), lines=("a line",)),)
+
+
+def test_old_step_keeps_its_checks_but_not_their_stored_answers(tmp_path):
+    guards = [{"name": "pod-returns", "args": {"reason": "no"}}, {"name": "settled", "args": {}}]
+    verify = {"name": "settled", "args": {"node": "n1", "member": 1, "apart": [], "hold": 5}}
+    undo = {"verb": "wait", "args": {}, "title": "", "call": "", "guards": guards, "verify": verify}
+    (step,) = read_format_5(tmp_path, steps=[{**undo, "undo": undo}]).steps
+
+    assert step.guards == step.undo.guards == (Settled(),)
+    assert step.verify == HealthyAgain("n1", 1, (), 5)
+
+
+@pytest.mark.parametrize(
+    ("action", "old", "new"),
+    [
+        ("scale", "discard", "delete_data"),
+        ("defrag", "share", "min_free_percent"),
+        ("defrag", "free", "min_free_bytes"),
+        ("restore", "bump", "revision_bump"),
+    ],
+)
+def test_old_name_of_an_option_is_converted(tmp_path, action, old, new):
+    assert read_format_5(tmp_path, action, options={old: 1}).options == {new: 1}
+    assert new in {field.name for field in find_action(action).fields}
+
+
+def test_repeated_step_keeps_its_new_member_when_it_is_stored():
+    for args in (StopNode("n1", 1.0), ArchiveOldData("n1")):
+        step = Step(args, "", "").with_fields(member=None, peer_urls=("http://n1:2380",))
+        (bound,) = bind_member([Step.from_json(step.to_json())], ["http://n1:2380"], 7)
+        assert Step.from_json(bound.to_json()).member == 7

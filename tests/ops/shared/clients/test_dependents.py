@@ -53,10 +53,10 @@ class Provider(stubs(ControlPlanes)):
 
 
 def steps_of(text):
-    words = (step.split() for step in text.split(", "))
-    return tuple(
-        Step(step_args(verb, node=node, restart="".join(mode)), "", "") for verb, node, *mode in words
-    )
+    steps = []
+    for verb, *words in map(str.split, text.split(", ")):
+        steps.append(Step(step_args(verb, zip(("node", "restart"), words, strict=False)), "", ""))
+    return tuple(steps)
 
 
 def plan_of(text, **fields):
@@ -82,7 +82,7 @@ def outline(plan):
         "node.stop n1",
         "node.restart n2, WAIT n2 n3, node.restart n1, WAIT n1",
         "node.stop n2, release.switch n2, node.start n2, WAIT n2 n3, node.stop n1, node.start n1, WAIT n1",
-        "node.reconfigure n2 rolling, member.update n2, WAIT n2 n3, node.reconfigure n1 rolling, WAIT n1",
+        "node.reconfigure n2 rolling, member.update, WAIT n2 n3, node.reconfigure n1 rolling, WAIT n1",
         "node.reconfigure n1 offline, node.reconfigure n2 offline, WAIT n1 n2",
         "node.reconfigure n1 none",
         "member.remove n2, node.stop n2, node.start n2, member.promote n2, WAIT n2",

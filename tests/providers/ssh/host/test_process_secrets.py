@@ -62,5 +62,7 @@ def test_plan_of_0_4_0_loses_its_secrets():
     call = "start `ETCD_S3_SK=s3cret /bin/etcd --discovery-password=s3cret --name=n1`"
     start = {"verb": "node.start", "call": call, "undo": None}
     steps = [{"verb": "node.stop", "call": "", "undo": start}, start]
-    migrated = repr(interrupted_plan({"format": 5, "plan": {"steps": steps}, "before": steps}))
+    migrated = repr(
+        interrupted_plan({"format": 5, "plan": {"action": "restart-node", "steps": steps}, "before": steps})
+    )
     assert "s3cret" not in migrated and "--name=n1" in migrated
