@@ -8,6 +8,7 @@ import msgspec
 import pytest
 
 from etcdtui.ops.arguments.base import CHECKS, VERBS
+from etcdtui.ops.engine.plan_migration import _ANSWERS
 from etcdtui.runtime.monitoring.history import decode
 from tests.released import schema
 from tests.released.json_paths import types_of
@@ -20,7 +21,17 @@ EXPLAINED = {
     "snapshots .measures.*.*certificate_end: gone": "0d5309f4",
     "snapshots .rows[].reading.denied: gone": "f19b4703",
     # `history_migration` moves it to `.location.uid`.
-    "snapshots .place: gone": "b75047aa",
+    "snapshots .place: gone": "1d83a020",
+    # Arguments that nothing has ever read.
+    "check defragmented .apart: gone": "1d83a020",
+    "check defragmented .version: gone": "1d83a020",
+    "check member-listed .learner: gone": "1d83a020",
+    "check no-member .member: gone": "1d83a020",
+    "check node-retired .member: gone": "1d83a020",
+    "check node-retired .peer_urls: gone": "1d83a020",
+    "step store.compact .or_older: gone": "1d83a020",
+    # `plan_migration` drops these stored answers, and the preconditions are asked again.
+    **{f"check {name} : gone": "1d83a020" for name in _ANSWERS},
     # Unchanged, but `schema.py` cannot follow the old or the new code.
     "check change-lock : gone": "3a9ec6c3",
     "check settled .*: now unset": "0d5309f4",
