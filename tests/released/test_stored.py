@@ -100,7 +100,7 @@ def test_record_of_held_data_equals_what_etcd_reported(release):
     assert held_before.load(state) == held_before.NOTHING_HELD
 
 
-@pytest.mark.parametrize("release", RELEASES[5:-1], ids=lambda path: path.name)
+@pytest.mark.parametrize("release", RELEASES[5:], ids=lambda path: path.name)
 def test_ssh_hints_are_found_for_their_host(release):
     stored = json.loads((release / "hosts.jsonl").read_text().splitlines()[-1])["hints"]
     paths.save_record(paths.of_profile("hints", "prod", ".json"), json.dumps(stored))
