@@ -1,1 +1,0 @@
-"""Checks that healthy clusters of all kinds produce no findings."""
