@@ -95,13 +95,7 @@ def _distant_cluster(lab: Kube, root: Path, writes: int = 0) -> Iterator[Place]:
 
 
 def _open_console(place: Place, root: Path) -> contextlib.closing[Operator]:
-    profile = {
-        "kind": "kube",
-        "kubeconfig": place.kube.kubeconfig,
-        "context": place.kube.context,
-        "namespace": place.name,
-        "statefulset": "etcd",
-    }
+    profile = place.profile(statefulset="etcd")
     (root / "config.yaml").write_text(yaml.safe_dump({"profiles": {"pods": profile}}))
     return contextlib.closing(Operator(["pods", "--config", str(root / "config.yaml")]))
 

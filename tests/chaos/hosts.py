@@ -8,7 +8,9 @@ from collections.abc import Iterator
 from pathlib import Path
 from random import Random
 
-from etcdtui.config.remote import SshProfile
+import yaml
+
+from etcdtui.config.load import load
 from etcdtui.errors import ProviderError
 from etcdtui.providers.factory import open_provider
 from etcdtui.providers.ssh.provider import SshProvider
@@ -22,7 +24,6 @@ from tests.labs.hosts.wal_cluster import LAYOUTS, WalCluster
 from tests.ops.actions.certs.support import Authority
 from tests.support.waiting import wait_until
 
-HOSTS = ("n1", "n2", "n3", "n4")
 NAME = "lab"
 KINDS = (("unit", "unit", "unit"), ("unit", "static", "unit"), ("static", "static", "static"))
 """Combinations of ways in which the three nodes run etcd. Each trial picks one."""
@@ -52,13 +53,7 @@ class HostStage(Stage):
         return f"http://{node}:2380"
 
     def signal(self, node: str, number: int) -> bool:
-        """Send the signal directly on the machine, bypassing SSH."""
-        with contextlib.suppress(RuntimeError):
-            pid = self.lab[node].run("pgrep", "-ox", "etcd", check=False).strip()
-            if pid:
-                self.lab[node].run("kill", f"-{int(number)}", pid)
-                return True
-        return False
+        return self.lab[node].signal_etcd(number)
 
     def kill_for_good(self, node: str) -> None:
         """Kill etcd and prevent its service manager from restarting it."""
@@ -66,8 +61,7 @@ class HostStage(Stage):
         wait_until(lambda: not self.node(node).pid, "killed")
 
     def listening(self) -> list[str]:
-        machines = (self.lab[name] for name in HOSTS)
-        return [self.cluster.client_url(m) for m in machines if m.run("pgrep", "-x", "etcd", check=False)]
+        return [self.cluster.client_url(host) for host in self.lab.hosts if host.etcd_pid()]
 
     def halt(self, node: str) -> None:
         if node in self.cluster.kinds:
@@ -76,11 +70,7 @@ class HostStage(Stage):
             self.signal(node, signal.SIGKILL)
 
     def reboot(self, nodes: list[str]) -> None:
-        """Cut the power of these machines, and boot them."""
-        for on in (False, True):
-            for node in nodes:
-                self.lab[node].power(on)
-        self.lab.wait_ssh(*nodes)
+        self.lab.reboot(nodes)
 
     def lose_data(self, node: str) -> None:
         self.lab[node].run("rm", "-rf", f"{self.cluster.data_of(self.lab[node])}/member")
@@ -123,9 +113,7 @@ class HostStaging:
         """Create the cluster for one trial."""
         del size
         lab, cli = self._lab, Cli(root)
-        for machine in lab.machines.values():
-            machine.power(True)
-        lab.wait_ssh()
+        lab.power_on(list(lab.machines))
         # Only etcd 3.4 is upgraded, and the version of a static pod cannot be changed.
         kinds = self._kinds or self._random.choice(KINDS[:1] if version == "3.4" else KINDS)
         cluster = LabCluster(lab, kinds, options=options)
@@ -139,9 +127,8 @@ class HostStaging:
             lab.spare.run("sh", "-ec", OLDER)
         if "static" in cluster.kinds.values():
             cluster.give_kubelet(lab.spare)
-        way = f"hosts: [{', '.join(HOSTS)}], ssh_config: {lab.ssh_config}"
-        cli.config(f"profiles: {{{NAME}: {{kind: ssh, {way}}}}}\n")
-        provider = open_provider(SshProfile(name=NAME, hosts=HOSTS, ssh_config=lab.ssh_config))
+        config = cli.config(yaml.safe_dump({"profiles": {NAME: lab.profile(lab.hosts)}}))
+        provider = open_provider(load(config).profiles[NAME])
         assert isinstance(provider, SshProvider)
         try:
             provider.connect(20)

@@ -1,7 +1,6 @@
 """Chaos trials on a StatefulSet in the Kubernetes lab: etcd is killed or frozen, and pods are deleted."""
 
 import contextlib
-import os
 import signal
 import time
 from collections.abc import Iterator
@@ -9,9 +8,9 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-import psutil
+import yaml
 
-from etcdtui.config.remote import KubeProfile
+from etcdtui.config.load import load
 from etcdtui.errors import ProviderError
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.api import EtcdWriter
@@ -98,7 +97,7 @@ class KubeStage(Stage):
         return last.name
 
     def signal(self, node: str, number: int) -> bool:
-        return signal_etcd(self.place, node, number)
+        return self.place.signal_etcd(node, number)
 
     def power(self, node: str, on: bool) -> bool:
         """Force-delete the pod to simulate the loss of its machine. Kubernetes then recreates it."""
@@ -134,27 +133,11 @@ class KubeStage(Stage):
         wait_until(failed, f"{node} fails", 60, 0.3)
 
 
-def signal_etcd(place: Place, node: str, number: int) -> bool:
-    """Send the signal from the host, because PID 1 of a container cannot be killed from inside."""
-    with contextlib.suppress(KeyError, ProcessLookupError, RuntimeError):
-        uid = place.pods()[node]["metadata"]["uid"]
-        for process in psutil.process_iter(["name"]):
-            with contextlib.suppress(OSError):
-                if process.info["name"] == "etcd" and uid in _cgroup(process.pid):
-                    os.kill(process.pid, number)
-                    return True
-    return False
-
-
 def _is_stuck(pod: dict[str, Any]) -> bool:
     return "schedulingGates" in pod["spec"] or any(
         "running" not in status["state"] and status["lastState"].get("terminated", {}).get("exitCode") == 1
         for status in pod["status"].get("containerStatuses", ())
     )
-
-
-def _cgroup(pid: int) -> str:
-    return Path(f"/proc/{pid}/cgroup").read_text()
 
 
 @contextlib.contextmanager
@@ -164,17 +147,8 @@ def kube_staging(lab: Kube, root: Path, version: str, *, has_owner: bool = False
     with namespace(lab) as place:
         place.config_files(3, image=image(release(version)))
         place.wait_ready(3)
-        way = f"kubeconfig: {lab.kubeconfig}, context: {lab.context}, namespace: {place.name}"
-        cli.config(f"profiles: {{{NAME}: {{kind: kube, {way}, statefulset: etcd}}}}\n")
-        provider = KubeProvider(
-            KubeProfile(
-                name=NAME,
-                context=lab.context,
-                namespace=place.name,
-                statefulset="etcd",
-                kubeconfig=Path(lab.kubeconfig),
-            )
-        )
+        config = cli.config(yaml.safe_dump({"profiles": {NAME: place.profile(statefulset="etcd")}}))
+        provider = KubeProvider(load(config).profiles[NAME])
         try:
             _connected(provider)
             yield KubeStage(cli, provider, version, place, has_owner)

@@ -217,7 +217,7 @@ class Hosts(Site):
             "tls": {"ca": str(tls.ca), "cert": str(tls.client_cert), "key": str(tls.client_key)},
             "host_settings": services if is_described else {},
         }
-        self.config.write_text(json.dumps({"default": "prod", "profiles": {"prod": profile}}))
+        self.set_profile(profile)
 
     def start_decoy(self) -> None:
         """Start a cluster with the same CA on the default ports of the same hosts."""

@@ -35,14 +35,7 @@ class Pods(Site):
         self.forget()
         self.decoys = frozenset()
         self.place = self._namespace.enter_context(namespace(self._kube))
-        profile = {
-            "kind": "kube",
-            "kubeconfig": self._kube.kubeconfig,
-            "context": self._kube.context,
-            "namespace": self.place.name,
-            "statefulset": "db",
-        }
-        self.config.write_text(json.dumps({"default": "prod", "profiles": {"prod": profile}}))
+        self.set_profile(self.place.profile(statefulset="db"))
 
     def _settings(self, pod: str, size: int) -> dict[str, object]:
         zone = f"db.{self.place.name}.svc.cluster.local"
@@ -122,16 +115,14 @@ class Pods(Site):
             self.decoys = frozenset({answer["header"]["cluster_id"]})
 
     def etcdctl(self, n: int, *words: str, port: int = _CLIENT_PORT) -> str:
-        address = self.place.pods()[f"db-{n}"]["status"]["podIP"]
-        return etcdctl([f"http://{address}:{port}"], *words, version=_VERSION)
+        return etcdctl([self.place.client_urls("db", port)[f"db-{n}"]], *words, version=_VERSION)
 
     def write(self, prefix: str, count: int) -> None:
         for number in range(count):
             self.etcdctl(0, "put", f"{prefix}{number}", "v")
 
     def client_urls(self) -> list[str]:
-        pods = (pod for name, pod in sorted(self.place.pods().items()) if "-etcdtui" not in name)
-        return [f"http://{ip}:{_CLIENT_PORT}" for pod in pods if (ip := pod["status"].get("podIP"))]
+        return list(self.place.client_urls("db", _CLIENT_PORT).values())
 
     def by_hand(self, review: str) -> None:
         if review != "stop-all":
@@ -139,9 +130,9 @@ class Pods(Site):
             return
 
         size = len(self.place.pods())
-        self.place.run("scale", "statefulset", "db", "--replicas=0")
+        self.place.scale("db", 0)
         wait_until(lambda: not self.place.pods(), "the pods are deleted", 120, 0.5)
-        self.place.run("scale", "statefulset", "db", f"--replicas={size}")
+        self.place.scale("db", size)
 
     def patch(self, kind: str, patch: dict[str, object]) -> None:
         self.place.run("patch", kind, "db", "--patch", json.dumps(patch))
@@ -158,17 +149,8 @@ class Pods(Site):
     def tidy(self) -> None:
         self.place.run("delete", "pods", "--selector=etcdtui/helper", "--grace-period=1")
 
-    def volume(self, n: int) -> Path:
-        """Return the directory on this machine that a pod mounts."""
-        name = self.place.get("pvc", f"data-db-{n}")["spec"]["volumeName"]
-        path = self.place.get("pv", name)["spec"]["hostPath"]["path"]
-        return Path(self._kube.kubeconfig).with_name("volumes") / Path(path).name
-
     def wait_until_failing(self, n: int) -> None:
-        def restarts() -> int:
-            return self.place.pods()[f"db-{n}"]["status"]["containerStatuses"][0]["restartCount"]
-
-        wait_until(lambda: restarts() >= 2, f"db-{n} fails", 120, 0.5, ignore=KeyError)
+        wait_until(lambda: self.place.restarts(f"db-{n}") >= 2, f"db-{n} fails", 120, 0.5, ignore=KeyError)
 
 
 TAKE_A_VOTER_AWAY = (
@@ -226,7 +208,7 @@ def without_a_shell(pods: Pods) -> Iterator[Situation]:
         twins=("db-1", "db-2"),
     )
 
-    (pods.volume(2) / "data/member/snap/db").write_bytes(b"damaged" * 10_000)
+    (pods.place.volume("data-db-2") / "data/member/snap/db").write_bytes(b"damaged" * 10_000)
     pods.place.delete_pods("db-2")
     pods.wait_until_failing(2)
     yield Situation(
@@ -248,7 +230,7 @@ def without_a_shell(pods: Pods) -> Iterator[Situation]:
         others=(),
     )
 
-    pods.place.run("scale", "statefulset", "db", "--replicas=3")
+    pods.place.scale("db", 3)
     pods.wait_until_failing(2)
     yield Situation("db-1 waits on the only copy", unsafe=("replace-member db-1", "scale voters=3"))
 

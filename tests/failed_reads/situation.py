@@ -1,5 +1,6 @@
 """A staged cluster, and the reviews to run on it."""
 
+import json
 import os
 import shutil
 import subprocess
@@ -63,6 +64,9 @@ class Site:
     @property
     def state_dir(self) -> Path:
         return self.root / "state"
+
+    def set_profile(self, profile: Mapping[str, object]) -> None:
+        self.config.write_text(json.dumps({"default": "prod", "profiles": {"prod": profile}}))
 
     def node_records(self) -> list[Path]:
         """Return the files that etcdtui has stored on the nodes."""

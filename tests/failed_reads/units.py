@@ -1,15 +1,13 @@
 """Debian's etcd.service in the hosts lab, and its situations. Use them only in a new network namespace."""
 
 import contextlib
-import json
 from collections.abc import Iterator
 from pathlib import Path
 
 from tests.failed_reads.changes import Change, Trial
 from tests.failed_reads.situation import Site, Situation
-from tests.labs.hosts.bare import here
 from tests.labs.hosts.clusters import DATA, LabCluster
-from tests.labs.hosts.lab import NODES, Lab
+from tests.labs.hosts.lab import NODES, Lab, here
 from tests.labs.hosts.machines import Machine, sh
 
 N1, N2, N3 = NODES
@@ -48,13 +46,7 @@ class Units(Site):
             options=("--heartbeat-interval=250", "--election-timeout=2500"),
         )
         self.cluster.up()
-        profile = {
-            "kind": "ssh",
-            "hosts": [machine.name for machine in self.machines],
-            "ssh_config": str(self._lab.ssh_config),
-            "discover": False,
-        }
-        self.config.write_text(json.dumps({"default": "prod", "profiles": {"prod": profile}}))
+        self.set_profile(self._lab.profile(self.machines, discover=False))
 
     @property
     def machines(self) -> tuple[Machine, ...]:
@@ -105,14 +97,11 @@ class Units(Site):
 
     def cut_power(self) -> None:
         """Boot all hosts again. No disk is mounted then, and an enabled unit has failed to start."""
-        for machine in self.machines:
-            machine.power(False)
-        for machine in self.machines:
-            # Stands in for the usual cause, an address that comes too late.
-            (machine.root / "etc/default/etcd").rename(machine.root / "etc/default/etcd.late")
-            (machine.root / "etc/default/etcd").write_text(_with_missing_address(machine))
-            machine.power(True)
-        self._lab.wait_ssh(*(machine.name for machine in self.machines))
+        with self._lab.powered_off([machine.name for machine in self.machines]):
+            for machine in self.machines:
+                # Stands in for the usual cause, an address that comes too late.
+                (machine.root / "etc/default/etcd").rename(machine.root / "etc/default/etcd.late")
+                (machine.root / "etc/default/etcd").write_text(_with_missing_address(machine))
         for machine in self.machines:
             machine.run("systemctl", "is-system-running", "--wait", check=False)
             machine.run("mv", "/etc/default/etcd.late", "/etc/default/etcd")

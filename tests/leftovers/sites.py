@@ -1,10 +1,7 @@
 """What the owner of a cluster sees and does without etcdtui: with find and systemctl, or with kubectl."""
 
 import json
-from pathlib import Path
 
-from tests.chaos.hosts import HOSTS
-from tests.labs.kube import settings
 from tests.support.waiting import wait_until
 
 _FOLDERS = ("/etc", "/home", "/opt", "/root", "/srv", "/tmp", "/usr/local", "/var")
@@ -30,14 +27,14 @@ class Hosts:
     def contents(self):
         """Return the size and the time of each file, except for the members' data."""
         contents = {}
-        for name in HOSTS:
-            listing = self.stage.lab[name].run(
+        for host in self.stage.lab.hosts:
+            listing = host.run(
                 "find", *_FOLDERS, "!", "-type", "d", "-printf", "%p\t%s %T@ %l\n", check=False
             )
             assert listing
             for path, _, stamp in (line.partition("\t") for line in listing.splitlines()):
                 if not path.startswith(f"{self.data_dir}/member/"):
-                    contents[f"{name}:{path}"] = stamp
+                    contents[f"{host.name}:{path}"] = stamp
         return contents
 
     def use(self):
@@ -72,8 +69,7 @@ class StatefulSet:
         return contents
 
     def _files(self, claim):
-        volume = self.place.get("pv", claim["spec"]["volumeName"])["spec"]["hostPath"]["path"]
-        root = settings.from_environment().state_dir / "volumes" / Path(volume).name
+        root = self.place.volume(claim["metadata"]["name"])
         pod = claim["metadata"]["name"].removeprefix("data-")
         files = (
             path for path in root.rglob("*") if root / "data/member" not in path.parents and path.is_file()

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from tests.labs.hosts.clusters import UNITS
-from tests.labs.hosts.lab import INNER, Lab
-from tests.labs.hosts.machines import Machine, sh
+from tests.labs.hosts.clusters import UNITS, link_release
+from tests.labs.hosts.lab import Lab, here
+from tests.labs.hosts.machines import Machine
 from tests.labs.hosts.tls_cluster import TlsCluster
 from tests.ops.actions.certs.support import DAY, Authority
 from tests.routine.world import World
@@ -16,8 +16,6 @@ from tests.support.gate import Gate
 from tests.support.tools import release
 
 UNIT = UNITS["unit"]
-CLIENT_ADDRESS = "10.213.1.1/24"
-"""The address from which the writer and etcdctl reach the members."""
 TUNNEL = """\
 Host jump
     HostName 127.0.0.1
@@ -31,7 +29,6 @@ class HostWorld(World):
 
     def __init__(self, lab: Lab, root: Path) -> None:
         self._lab = lab
-        self._hosts = (*lab.nodes, lab.spare)
         self._ssh_config = root / "ssh_config"
         self._uses_aliases = True
         self._tunnel = self._open_tunnel()
@@ -40,18 +37,17 @@ class HostWorld(World):
         self._tunnel.close()
 
     def client_urls(self) -> dict[str, str]:
-        return {host.name: f"http://{host.address}:2379" for host in self._hosts}
+        return {host.name: f"http://{host.address}:2379" for host in self._lab.hosts}
 
     def profile(self) -> dict[str, Any]:
         profile = self.direct_profile() | {"ssh_config": str(self._ssh_config)}
         if not self._uses_aliases:
-            profile["hosts"] = [f"op@{host.address}" for host in reversed(self._hosts)]
+            profile["hosts"] = [f"op@{host.address}" for host in reversed(self._lab.hosts)]
             profile["jump"] = ["jump"]
         return profile
 
     def direct_profile(self) -> dict[str, Any]:
-        names = [host.name for host in self._hosts]
-        return {"kind": "ssh", "hosts": names, "ssh_config": str(self._lab.ssh_config)}
+        return self._lab.profile(self._lab.hosts)
 
     def respell_profile(self) -> None:
         self._uses_aliases = not self._uses_aliases
@@ -70,8 +66,7 @@ class HostWorld(World):
 
     def reboot(self, node: str) -> None:
         self._lab[node].run("systemctl", "stop", UNIT)
-        self._lab[node].power(False)
-        self._power_on([node])
+        self._lab.reboot([node])
 
     def evict(self, node: str) -> None:
         """Kill etcd, as the kernel does when memory is short. systemd starts it again."""
@@ -82,26 +77,15 @@ class HostWorld(World):
             self._lab[node].run("systemctl", "restart", UNIT)
             self.wait_healthy()
 
-    @contextlib.contextmanager
-    def without(self, nodes: list[str]) -> Iterator[None]:
-        for node in nodes:
-            self._lab[node].power(False)
-        try:
-            yield
-        finally:
-            self._power_on(nodes)
-
-    def _power_on(self, nodes: list[str]) -> None:
-        for node in nodes:
-            self._lab[node].power(True)
-        self._lab.wait_ssh(*nodes)
+    def without(self, nodes: list[str]) -> contextlib.AbstractContextManager[None]:
+        return self._lab.powered_off(nodes)
 
     def reinstall_free_host(self) -> None:
         """Make the host without a member a new machine that has only the cluster's etcd release."""
         members = self.members()
-        (host,) = (host for host in self._hosts if host.name not in members)
+        (host,) = (host for host in self._lab.hosts if host.name not in members)
         TlsCluster.clear(host)
-        host.run("sh", "-ec", _link_release(self.statuses()[0]["version"]))
+        host.run("sh", "-ec", link_release(self.statuses()[0]["version"]))
 
         with self.without([host.name]):
             (host.root / "etc/machine-id").write_text(f"{uuid.uuid4().hex}\n")
@@ -112,20 +96,12 @@ class _Cluster(TlsCluster):
         super().write_certificates(machine, seconds)
 
 
-def _link_release(version: str) -> str:
-    return f"ln -sfn etcd-v{version} /opt/etcd"
-
-
 @contextlib.contextmanager
 def on_hosts(lab: Lab, root: Path, ca: Authority) -> Iterator[World]:
-    link = _link_release(release("3.5"))
-    _Cluster(lab, ("unit",) * 3, ca, clients=False).up(before=link)
-
-    sh("ip", "address", "add", CLIENT_ADDRESS, "dev", INNER)
+    _Cluster(lab, ("unit",) * 3, ca, clients=False).up(before=link_release(release("3.5")))
     try:
-        with contextlib.closing(HostWorld(lab, root)) as world:
+        with here(), contextlib.closing(HostWorld(lab, root)) as world:
             yield world
     finally:
-        sh("ip", "address", "delete", CLIENT_ADDRESS, "dev", INNER)
-        for host in (*lab.nodes, lab.spare):
+        for host in lab.hosts:
             TlsCluster.clear(host)

@@ -10,7 +10,6 @@ from typing import Any
 
 import yaml
 
-from tests.chaos.kube import signal_etcd
 from tests.ops.actions.certs.support import DAY, Authority
 from tests.routine.world import SIZE, World
 from tests.support.gate import gated
@@ -35,11 +34,7 @@ class KubeWorld(World):
         self._tunnel.close()
 
     def client_urls(self) -> dict[str, str]:
-        urls = {}
-        for name, pod in self._place.pods().items():
-            if re.fullmatch(r"etcd-\d", name) and "podIP" in pod["status"]:
-                urls[name] = f"http://{pod['status']['podIP']}:2379"
-        return urls
+        return self._place.client_urls()
 
     def profile(self) -> dict[str, Any]:
         profile = self.direct_profile() | {"kubeconfig": str(self._kubeconfig)}
@@ -48,13 +43,7 @@ class KubeWorld(World):
         return profile
 
     def direct_profile(self) -> dict[str, Any]:
-        kube = self._place.kube
-        return {
-            "kind": "kube",
-            "kubeconfig": kube.kubeconfig,
-            "context": kube.context,
-            "namespace": self._place.name,
-        }
+        return self._place.profile()
 
     def respell_profile(self) -> None:
         self._is_renamed = not self._is_renamed
@@ -71,13 +60,9 @@ class KubeWorld(World):
 
     def reboot(self, node: str) -> None:
         """The lab has one machine, so only do what its reboot does to a pod: restart the container."""
-
-        def restarts() -> int:
-            return self._place.pods()[node]["status"]["containerStatuses"][0]["restartCount"]
-
-        before = restarts()
-        assert signal_etcd(self._place, node, signal.SIGTERM)
-        wait_until(lambda: restarts() > before, f"{node} restarts", 90, 0.5)
+        before = self._place.restarts(node)
+        assert self._place.signal_etcd(node, signal.SIGTERM)
+        wait_until(lambda: self._place.restarts(node) > before, f"{node} restarts", 90, 0.5)
 
     def evict(self, node: str) -> None:
         def is_allowed() -> bool:
@@ -114,11 +99,11 @@ class KubeWorld(World):
         """Freeze them, because the kubelet would restart a killed etcd at once."""
         try:
             for node in nodes:
-                assert signal_etcd(self._place, node, signal.SIGSTOP)
+                assert self._place.signal_etcd(node, signal.SIGSTOP)
             yield
         finally:
             for node in nodes:
-                signal_etcd(self._place, node, signal.SIGCONT)
+                self._place.signal_etcd(node, signal.SIGCONT)
 
     def upgrade_options(self, version: str) -> list[str]:
         return ["--image", image(version)]

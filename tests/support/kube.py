@@ -7,6 +7,7 @@ import contextlib
 import fcntl
 import json
 import os
+import re
 import secrets
 import shutil
 import subprocess
@@ -16,6 +17,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+import psutil
 import pytest
 import yaml
 
@@ -77,6 +79,11 @@ class Place:
     def run(self, *words: str, stdin: str = "", timeout: float = 180) -> str:
         return self.kube.run("-n", self.name, *words, stdin=stdin, timeout=timeout)
 
+    def profile(self, **more: Any) -> dict[str, Any]:
+        """Return the keys of a profile for this namespace."""
+        access = {"kubeconfig": self.kube.kubeconfig, "context": self.kube.context}
+        return {"kind": "kube", **access, "namespace": self.name, **more}
+
     def apply(self, objects: list[dict[str, Any]]) -> None:
         text = "---\n".join(yaml.safe_dump(o) for o in objects)
         self.run("apply", "-f", "-", stdin=text)
@@ -84,6 +91,9 @@ class Place:
     def get(self, *words: str) -> dict[str, Any]:
         parsed: dict[str, Any] = json.loads(self.run("get", *words, "-o", "json"))
         return parsed
+
+    def scale(self, statefulset: str, replicas: int) -> None:
+        self.run("scale", "statefulset", statefulset, f"--replicas={replicas}")
 
     def delete_pods(self, *words: str) -> None:
         """Delete pods and wait until they are gone. kubectl's own wait can hang if a pod is recreated."""
@@ -168,6 +178,24 @@ class Place:
         listed = _api().get(f"/api/v1/namespaces/{self.name}/pods") if self.kube.lab else self.get("pods")
         return {p["metadata"]["name"]: p for p in listed["items"]}
 
+    def client_urls(self, statefulset: str = "etcd", port: int = 2379) -> dict[str, str]:
+        """Return the direct URL of each pod of the StatefulSet that has an address."""
+        return {
+            name: f"http://{pod['status']['podIP']}:{port}"
+            for name, pod in sorted(self.pods().items())
+            if re.fullmatch(rf"{statefulset}-\d+", name) and pod["status"].get("podIP")
+        }
+
+    def restarts(self, pod: str) -> int:
+        """Return how often a pod's first container has restarted. Raises KeyError before its first start."""
+        return self.pods()[pod]["status"]["containerStatuses"][0]["restartCount"]
+
+    def volume(self, claim: str) -> Path:
+        """Return the directory on this machine that has the files of a PVC."""
+        name = self.get("pvc", claim)["spec"]["volumeName"]
+        path = self.get("pv", name)["spec"]["hostPath"]["path"]
+        return settings.from_environment().state_dir / "volumes" / Path(path).name
+
     def ready(self) -> list[str]:
         """Return the names of the ready pods."""
         return [
@@ -184,15 +212,22 @@ class Place:
 
     def pid_of(self, pod: str) -> int:
         """Return the PID of a pod's etcd. Exec probes run in the same cgroup, so the name must match too."""
-        container = self.pods()[pod]["status"]["containerStatuses"][0]["containerID"].rpartition("/")[2]
-        for process in Path("/proc").glob("[0-9]*"):
+        uid = self.pods()[pod]["metadata"]["uid"]
+        for process in psutil.process_iter(["name"]):
             with contextlib.suppress(OSError):
-                if (
-                    container in (process / "cgroup").read_text()
-                    and (process / "comm").read_text() == "etcd\n"
-                ):
-                    return int(process.name)
+                if process.info["name"] == "etcd" and uid in Path(f"/proc/{process.pid}/cgroup").read_text():
+                    return process.pid
         raise LookupError(pod)
+
+    def signal_etcd(self, pod: str, number: int) -> bool:
+        """Send a signal to a pod's etcd, and return whether it was running.
+
+        It comes from this machine, because PID 1 of a container cannot be killed from inside.
+        """
+        with contextlib.suppress(LookupError, ProcessLookupError, RuntimeError):
+            os.kill(self.pid_of(pod), number)
+            return True
+        return False
 
     def wait_quota(self, name: str) -> None:
         """Wait until the quota reports its usage. Until then, requests fail with a different error."""

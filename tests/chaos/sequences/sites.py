@@ -121,7 +121,7 @@ class HostSite(Site):
             self.run(name, "systemctl", "start", "--no-block", "kvstore")
 
     def stop_all(self) -> None:
-        for machine in (*self._lab.nodes, self._lab.spare):
+        for machine in self._lab.hosts:
             machine.run("systemctl", "stop", "kvstore", check=False)
 
     def disks(self, snapshot: Path) -> contextlib.AbstractContextManager[str]:
@@ -158,7 +158,7 @@ class KubeSite(Site):
         self._place.apply([self._config, statefulset])
 
     def scale(self, replicas: int) -> None:
-        self._place.run("scale", "statefulset/etcd", f"--replicas={replicas}")
+        self._place.scale("etcd", replicas)
 
     def delete(self) -> None:
         """Delete the StatefulSet with its annotations and pods. The volumes stay."""

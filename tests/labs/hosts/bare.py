@@ -14,8 +14,8 @@ from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
 from tests.labs.hosts.clusters import LabCluster
-from tests.labs.hosts.lab import INNER, JUMP, Lab
-from tests.labs.hosts.machines import Machine, sh
+from tests.labs.hosts.lab import JUMP, Lab, here
+from tests.labs.hosts.machines import Machine
 from tests.support.releases import DEBIAN
 from tests.support.tools import etcd as etcd_binary
 from tests.support.tools import release
@@ -26,8 +26,6 @@ VERSION = release()
 OLDER = f"/opt/etcd-v{DEBIAN}/etcd"
 """Debian's etcd 3.4, which is installed on every host."""
 DOMAIN = "kv.test"
-HERE = "10.213.1.1"
-"""This machine's address on the nodes' network, while the `here` context is active."""
 LEFT = "pidof etcd; ls -d /etc/brought/* /var/lib/brought/* /etc/systemd/system/brought* 2>/dev/null; :"
 """Lists the processes and files that must be gone after a teardown that deletes data."""
 CLEAN = (
@@ -50,7 +48,7 @@ def _strip(machine: Machine) -> None:
 @contextlib.contextmanager
 def bare(lab: Lab, size: int = 3) -> Iterator[tuple[Machine, ...]]:
     """Yield `size` hosts without etcd, and clean them again afterwards. The jump host serves as the fifth."""
-    machines = (*lab.nodes, lab.spare, lab.jump)[:size]
+    machines = (*lab.hosts, lab.jump)[:size]
     if JUMP in machines:
         JUMP.write("/etc/sudoers.d/ops", "ops ALL=(ALL) NOPASSWD: ALL\n", 0o440)
     with ThreadPoolExecutor(len(machines)) as pool:
@@ -116,16 +114,6 @@ def console(
     session = Session(provider, profile="new", timeout=1.5, audit=audit, store=store)
     session.start()
     return session
-
-
-@contextlib.contextmanager
-def here() -> Iterator[str]:
-    """Temporarily give this machine an address on the nodes' network."""
-    sh("ip", "address", "add", f"{HERE}/24", "dev", INNER)
-    try:
-        yield HERE
-    finally:
-        sh("ip", "address", "delete", f"{HERE}/24", "dev", INNER, check=False)
 
 
 @contextlib.contextmanager

@@ -82,8 +82,14 @@ DATA = {
 MANIFEST_FILE = "/etc/kubernetes/manifests/etcd.yaml"
 ASIDE = "/etc/kubernetes/etcd.yaml.stopped-by-etcdtui"
 UNITS = {"systemd": "etcd", "unit": "kvstore"}
-OLDER = f"ln -sfn etcd-v{DEBIAN} /opt/etcd"
-"""A command that points the link to the oldest etcd version."""
+
+
+def link_release(version: str) -> str:
+    """Return the command that makes this etcd release the one of a host."""
+    return f"ln -sfn etcd-v{version} /opt/etcd"
+
+
+OLDER = link_release(DEBIAN)
 WIPE = f"""
 units='etcd kvstore kubelet brought containerd'
 # Killed until nothing is left: a unit that is being started while it is killed has a process yet.
@@ -94,7 +100,7 @@ for i in $(seq 50); do
 done
 systemctl reset-failed 2>/dev/null; systemctl disable -q $units 2>/dev/null
 umount /var/lib/etcd/default 2>/dev/null; [ -e /opt/gone ] && mv /opt/gone /opt/etcd
-ln -sfn etcd-v{release()} /opt/etcd
+{link_release(release())}
 rm -rf /var/lib/etcd/* /var/lib/etcd.* /var/lib/containerd /srv/kv* /home/*/etcd* /home/*/.local \
     /etc/kubernetes /var/log/pods /etc/systemd/system/kvstore.service* /etc/systemd/system/kubelet.service \
     /etc/systemd/system/etcd.service* /run/systemd/system/*.service.d /etc/default/etcd* \
@@ -166,7 +172,7 @@ class LabCluster:
             before: a shell script that runs on every node before etcd is started.
         """
         with ThreadPoolExecutor(len(self.lab.nodes) + 1) as pool:
-            list(pool.map(self.clear, (*self.lab.nodes, self.lab.spare)))
+            list(pool.map(self.clear, self.lab.hosts))
             list(pool.map(self._lay, self.lab.nodes))
             if before:
                 list(pool.map(lambda m: m.run("sh", "-ec", before), self.lab.nodes))
@@ -260,7 +266,7 @@ class LabCluster:
                 return False
             self.etcdctl_from_jump(urls, "endpoint", "health", *asked)
             output = self.etcdctl_from_jump(urls[:1], "member", "list", *asked).splitlines()
-            spare = self.lab.spare.run("pgrep", "-x", "etcd", check=False)
+            spare = self.lab.spare.etcd_pid()
         except RuntimeError:
             return False
         names = sorted(line.split(", ")[2] for line in output)

@@ -5,10 +5,11 @@ import fcntl
 import os
 import shutil
 import socket
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
+from typing import Any
 
 from tests.labs.hosts.base import build
 from tests.labs.hosts.machines import RUN, Machine, Nic, sh
@@ -17,6 +18,8 @@ from tests.support.waiting import wait_until
 
 OUTER, INNER = "etl0", "etl1"
 GATEWAY = "10.213.0.1/24"
+HERE = "10.213.1.1"
+"""This machine's address on the nodes' network, while the `here` context is active."""
 JUMP = Machine("jump", (Nic(OUTER, "10.213.0.2/24"), Nic(INNER, "10.213.1.2/24")))
 NODES = tuple(Machine(f"n{i}", (Nic(INNER, f"10.213.1.{10 + i}/24"),)) for i in (1, 2, 3))
 SPARE = Machine("n4", (Nic(INNER, "10.213.1.14/24"),))
@@ -63,6 +66,16 @@ class Lab:
     def __getitem__(self, name: str) -> Machine:
         return self.machines[name]
 
+    @property
+    def hosts(self) -> tuple[Machine, ...]:
+        """The nodes and the spare host."""
+        return *self.nodes, self.spare
+
+    def profile(self, hosts: Sequence[Machine], **more: Any) -> dict[str, Any]:
+        """Return the keys of a profile that reaches these hosts through the jump host."""
+        names = [host.name for host in hosts]
+        return {"kind": "ssh", "hosts": names, "ssh_config": str(self.ssh_config), **more}
+
     def up(self) -> None:
         """Boot the machines unless they are already running, and wait until every sshd responds."""
         machines = list(self.machines.values())
@@ -91,6 +104,27 @@ class Lab:
         self.known_hosts.write_text("".join(keys))
         self.ssh_config.write_text(SSH_CONFIG.format(run=RUN))
         self.wait_ssh()
+
+    def power_on(self, names: Sequence[str]) -> None:
+        """Boot those of the machines that are off, and wait until every sshd responds."""
+        for name in names:
+            self[name].power(True)
+        self.wait_ssh(*names)
+
+    @contextlib.contextmanager
+    def powered_off(self, names: Sequence[str]) -> Iterator[None]:
+        """Cut the power of the machines, and boot them afterwards."""
+        for name in names:
+            self[name].power(False)
+        try:
+            yield
+        finally:
+            self.power_on(names)
+
+    def reboot(self, names: Sequence[str]) -> None:
+        """Cut the power of the machines, and boot them at once."""
+        with self.powered_off(names):
+            pass
 
     def wait_ssh(self, *names: str, timeout: float = 30) -> None:
         """Wait until sshd responds on these machines (default: all), as seen from the jump host."""
@@ -153,3 +187,13 @@ def ready() -> Iterator[Lab]:
         finally:
             if not stood:
                 lab.down()
+
+
+@contextlib.contextmanager
+def here() -> Iterator[str]:
+    """Temporarily give this machine an address on the nodes' network."""
+    sh("ip", "address", "add", f"{HERE}/24", "dev", INNER)
+    try:
+        yield HERE
+    finally:
+        sh("ip", "address", "delete", f"{HERE}/24", "dev", INNER, check=False)

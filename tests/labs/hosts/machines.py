@@ -198,6 +198,18 @@ class Machine:
             raise RuntimeError(f"{self.name}: {' '.join(argv)}: {done.stderr.strip() or done.stdout.strip()}")
         return done.stdout
 
+    def etcd_pid(self) -> str:
+        """Return the PID of the oldest etcd as the machine sees it, or an empty string."""
+        return self.run("pgrep", "-ox", "etcd", check=False).strip()
+
+    def signal_etcd(self, number: int) -> bool:
+        """Send a signal to etcd, and return whether it was running."""
+        with contextlib.suppress(RuntimeError):
+            if pid := self.etcd_pid():
+                self.run("kill", f"-{int(number)}", pid)
+                return True
+        return False
+
     def write(self, path: str, text: str, mode: int = 0o644) -> None:
         """Write a file on the running machine."""
         self.run("sh", "-c", 'mkdir -p "$(dirname "$1")" && cat > "$1" && chmod "$2" "$1"',

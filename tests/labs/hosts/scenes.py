@@ -10,6 +10,7 @@ import pytest
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import RunState
 from tests.cli.command import Cli
+from tests.labs.hosts.clusters import link_release
 from tests.labs.hosts.machines import Nic
 from tests.labs.hosts.opened import Seen
 from tests.labs.hosts.tls_cluster import TlsCluster
@@ -27,15 +28,10 @@ def cluster_of(lab, tmp_path, layouts, version, ca=None):
             own[machine.name] = {
                 "host_tls": {"ca": paths["ca"][0], "cert": paths["client"][0], "key": paths["client"][1]}
             }
-    profile = {
-        "kind": "ssh",
-        "hosts": ["n1", "n2", "n3"],
-        "ssh_config": str(lab.ssh_config),
-        "host_settings": own,
-    }
+    profile = lab.profile(lab.nodes, host_settings=own)
     cli.config(json.dumps({"profiles": {"p": profile}}))
     try:
-        cluster.up(before=f"ln -sfn etcd-v{release(version)} /opt/etcd")
+        cluster.up(before=link_release(release(version)))
         yield cluster, lambda *args, code=0: run(cli, "certs", *args, "p", code=code)
     finally:
         for machine in lab.nodes:

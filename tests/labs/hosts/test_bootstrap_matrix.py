@@ -25,8 +25,8 @@ from etcdtui.model.bootstrap.plan import (
     Tls,
 )
 from etcdtui.ops.engine.plan import Outcome
-from tests.labs.hosts.bare import DOMAIN, LEFT, OLDER, bare, console, here, inner, plan_for, tarball, zone
-from tests.labs.hosts.lab import Lab
+from tests.labs.hosts.bare import DOMAIN, LEFT, OLDER, bare, console, inner, plan_for, tarball, zone
+from tests.labs.hosts.lab import Lab, here
 from tests.labs.hosts.machines import Machine
 from tests.support.consoles import bring_up
 from tests.support.etcd import free_ports, make_cluster

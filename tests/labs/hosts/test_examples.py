@@ -10,9 +10,10 @@ import pytest
 from etcdtui.exit_codes import FAILED, INVALID, REFUSED, WARNINGS
 from tests.examples.judge import Judge
 from tests.examples.shell import HEALTHY, shell
-from tests.labs.hosts.bare import VERSION, bare, here, tarball
+from tests.labs.hosts.bare import VERSION, bare, tarball
 from tests.labs.hosts.clusters import OLDER, LabCluster
 from tests.labs.hosts.distributions import K3S, running
+from tests.labs.hosts.lab import here
 from tests.labs.hosts.scenes import RUN_LINKED_ETCD, cluster_of, second_network
 from tests.labs.hosts.tls_cluster import Application
 from tests.labs.kubeadm import on_node

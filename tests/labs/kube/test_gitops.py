@@ -9,7 +9,6 @@ import pytest
 from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Rollback
 from etcdtui.ops.engine.running.progress import Progress, StepPhase
-from tests.chaos.kube import signal_etcd
 from tests.labs.kube.gitops import adopt, declare
 from tests.labs.kube.scenes import no_helper_is_left, saved
 from tests.labs.kube.support import Console, console_on, names
@@ -41,7 +40,7 @@ def lose_two_volumes(place: Place, console: Console) -> None:
     console.from_now()
     for pod in ("etcd-0", "etcd-1"):
         place.run("exec", pod, "--", "rm", "-rf", "/var/lib/etcd/data/member")
-        signal_etcd(place, pod, signal.SIGKILL)
+        place.signal_etcd(pod, signal.SIGKILL)
     console.until(lambda state: state.leader_id is None and two_have_failed(state))
 
 

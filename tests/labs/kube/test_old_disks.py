@@ -7,7 +7,6 @@ import pytest
 
 from etcdtui.model.findings.rules import ranked
 from etcdtui.ops.engine.plan import Outcome
-from tests.labs.kube import settings
 from tests.labs.kube.support import Console, console_on
 from tests.support.kube import Place, image
 
@@ -27,10 +26,7 @@ def stop(console: Console, place: Place) -> None:
 def test_start_all_is_refused_if_a_majority_of_volumes_was_rolled_back(place: Place, tmp_path: Path) -> None:
     place.config_files(3, image=image())
     place.wait_ready(3)
-    volumes = settings.from_environment().state_dir / "volumes"
-    claims = {pvc["metadata"]["name"]: pvc["spec"]["volumeName"] for pvc in place.get("pvc")["items"]}
-    paths = [place.get("pv", claims[f"data-etcd-{n}"])["spec"]["hostPath"]["path"] for n in (0, 1)]
-    old = [volumes / Path(path).name / "data" for path in paths]
+    old = [place.volume(f"data-etcd-{n}") / "data" for n in (0, 1)]
     with console_on(place, tmp_path) as console:
         console.ready(3)
         place.etcdctl("put", "color", "red")
@@ -54,11 +50,7 @@ def test_start_all_is_refused_if_a_majority_of_volumes_was_rolled_back(place: Pl
 def test_start_all_is_refused_if_all_volumes_were_rolled_back(place: Place, tmp_path: Path) -> None:
     place.config_files(3, image=image())
     place.wait_ready(3)
-    volumes = settings.from_environment().state_dir / "volumes"
-    names = [pvc["spec"]["volumeName"] for pvc in place.get("pvc")["items"]]
-    folders = [
-        volumes / Path(place.get("pv", name)["spec"]["hostPath"]["path"]).name / "data" for name in names
-    ]
+    folders = [place.volume(f"data-etcd-{n}") / "data" for n in range(3)]
     with console_on(place, tmp_path) as console:
         console.ready(3)
         stop(console, place)

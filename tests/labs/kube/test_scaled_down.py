@@ -10,7 +10,6 @@ from etcdtui.model.findings.rules import ranked
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.runtime.session import Session
-from tests.labs.kube import settings
 from tests.labs.kube.scenes import carried_out, no_helper_is_left, saved
 from tests.labs.kube.support import POLL_TIMEOUT, console_on, names, where
 from tests.providers.kube.sets import Shape, objects
@@ -43,8 +42,7 @@ def assert_one_cluster(place: Place, size: int) -> None:
 
 
 def assert_archived(place: Place, pod: str, *, is_fenced: bool) -> None:
-    volume = place.get("pv", place.get("pvc", f"data-{pod}")["spec"]["volumeName"])
-    root = settings.from_environment().state_dir / "volumes" / Path(volume["spec"]["hostPath"]["path"]).name
+    root = place.volume(f"data-{pod}")
     member = root / "data/member"
     assert member.is_file() if is_fenced else not member.exists()
     assert len(list(root.rglob("snap/db"))) == 1
