@@ -1,14 +1,13 @@
 """The registry of all actions."""
 
 from etcdtui.model.health import Remedy
-from etcdtui.ops.actions import addresses, bootstrap, keys
+from etcdtui.ops.actions import addresses, bootstrap
 from etcdtui.ops.actions import backups as backup_actions
 from etcdtui.ops.actions import rolling as rolling_actions
 from etcdtui.ops.actions.access import api_servers as api_access
 from etcdtui.ops.actions.access import auth
 from etcdtui.ops.actions.certs import actions as certs_actions
 from etcdtui.ops.actions.cleanup.action import CLEANUP
-from etcdtui.ops.actions.leases import revoke
 from etcdtui.ops.actions.maintenance import actions as maintenance_actions
 from etcdtui.ops.actions.members import add, peer_urls, remove, scale
 from etcdtui.ops.actions.nodes import start_all
@@ -18,25 +17,11 @@ from etcdtui.ops.actions.recovery import actions as recovery_actions
 from etcdtui.ops.actions.recovery import salvage, take_over
 from etcdtui.ops.actions.settings import harden
 from etcdtui.ops.actions.settings import set_unset as settings
-from etcdtui.ops.actions.undelete import plan as undelete
-from etcdtui.ops.engine.action import Action, Request, Scope
+from etcdtui.ops.engine.action import Action
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.shared.saving.first_snapshot import with_no_save
 from etcdtui.ops.shortcuts import is_available
 from etcdtui.providers.base import Provider
-
-__all__ = [
-    "ACTIONS",
-    "Action",
-    "Request",
-    "Scope",
-    "actions_for",
-    "find_action",
-    "follow_up",
-    "keys",
-    "revoke",
-    "undelete",
-]
 
 ACTIONS: tuple[Action, ...] = (
     nodes.START_NODE,

@@ -2,11 +2,14 @@
 
 from etcdtui.errors import NotOffered
 from etcdtui.providers.base import Provider
-from etcdtui.providers.base import is_managed as is_managed
 from etcdtui.providers.parts.hosts import ControlPlanes, HostAccess
-from etcdtui.providers.parts.nodes import Data, Lifecycle, OfflineTools, Provisioning, Settings
-from etcdtui.providers.parts.nodes import NewNode as NewNode
-from etcdtui.providers.parts.nodes import Release as Release
+from etcdtui.providers.parts.nodes import (
+    Data,
+    Lifecycle,
+    OfflineTools,
+    Provisioning,
+    Settings,
+)
 
 
 def need[Part](part: Part | None, provider: Provider, purpose: str) -> Part:

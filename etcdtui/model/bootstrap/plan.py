@@ -10,8 +10,7 @@ from typing import Annotated
 from etcdtui.model.bootstrap.fields import About, SettingKind
 from etcdtui.model.releases.versions import Version, known_issues, parse_version
 from etcdtui.model.settings.urls import bracketed
-from etcdtui.model.state.advertised import CLIENT_PORT as CLIENT_PORT
-from etcdtui.model.state.advertised import parse_ip
+from etcdtui.model.state.advertised import CLIENT_PORT, parse_ip
 from etcdtui.model.text import sanitize
 
 PEER_PORT = 2380

@@ -28,7 +28,6 @@ from etcdtui.model.findings import (
 )
 from etcdtui.model.findings.base import ok
 from etcdtui.model.findings.codes import Code
-from etcdtui.model.findings.consistency import MEMBER_LAG_WARNING as MEMBER_LAG_WARNING
 from etcdtui.model.findings.fates import polled_outcomes, set_aside
 from etcdtui.model.findings.folding import claims_of, fold
 from etcdtui.model.findings.rules import Trait, checks_with, has_trait

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from etcdtui.model import tls_errors
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.findings import startup
+from etcdtui.model.findings import startup, startup_errors
 from etcdtui.model.findings.base import names, observed, problem, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.grpc_causes import EXPIRED_TOKEN, MemberFacts
@@ -81,8 +81,10 @@ def log_findings(state: ClusterState, row: EndpointRow, log: Log) -> Iterator[Fi
     """Report why a member does not start, and the errors that it logged repeatedly."""
     if (error := log.startup_error) and startup.reported_failure(row) is None:
         if log.is_in_bbolt:
-            yield from startup.explain(state, row, startup.DAMAGED_DATABASE, f"{error}, in bbolt at startup")
-        elif failure := startup.recognize(error):
+            yield from startup.explain(
+                state, row, startup_errors.DAMAGED_DATABASE, f"{error}, in bbolt at startup"
+            )
+        elif failure := startup_errors.recognize(error):
             yield from startup.explain(state, row, failure, error)
         else:
             yield startup.unknown_failure(state, row, error)
@@ -187,7 +189,7 @@ def _is_obsolete(symptom: _Symptom, line: str, logged_at: float, state: ClusterS
     """Return whether a line is about a problem that has been fixed, or that the facts describe better."""
     if symptom.code is Code.MEMBER_RESTARTED:
         # The member runs, so a known reason for not starting is gone.
-        return startup.recognize(line) is not None
+        return startup_errors.recognize(line) is not None
     if symptom.code is Code.PEER_CONNECTION_FLAPS and "error" not in line:  # text of etcd
         # etcd 3.4 logs no reason, so the stop of a member looks like a broken network.
         last_start = max((measures.started or 0 for measures in state.measures.values()), default=0)

@@ -10,11 +10,15 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_manually
 from etcdtui.model.findings.leftovers import LIST_ARCHIVES
 from etcdtui.model.findings.mounts import storage_of
-from etcdtui.model.findings.startup_errors import DAMAGED_DATABASE as DAMAGED_DATABASE
-from etcdtui.model.findings.startup_errors import EXPIRED, FAILURES, shortened
-from etcdtui.model.findings.startup_errors import UNREADABLE_DATA as UNREADABLE_DATA
-from etcdtui.model.findings.startup_errors import Failure as Failure
-from etcdtui.model.findings.startup_errors import recognize as recognize
+from etcdtui.model.findings.startup_errors import (
+    DAMAGED_DATABASE,
+    EXPIRED,
+    FAILURES,
+    UNREADABLE_DATA,
+    Failure,
+    recognize,
+    shortened,
+)
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.state.availability import Absence, absence_of, service_of
 from etcdtui.model.state.quorum import quorum_status

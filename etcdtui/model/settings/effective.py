@@ -12,8 +12,7 @@ from etcdtui.model.settings.config_file import load, load_or_empty, of_file, set
 from etcdtui.model.settings.environment import parse_variables
 from etcdtui.model.settings.member import Flaw, MemberSettings, SettingProblem
 from etcdtui.model.settings.setting import Setting, describe, variable_of
-from etcdtui.model.settings.urls import bracketed, url_repair, valid_urls
-from etcdtui.model.settings.urls import split_urls as split_urls
+from etcdtui.model.settings.urls import bracketed, split_urls, url_repair, valid_urls
 from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.text import sanitize
 

@@ -7,7 +7,6 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from etcdtui.model.bootstrap.plan import (
-    CLIENT_PORT,
     CLIENT_TLS,
     METRICS_PORT,
     PEER_PORT,
@@ -21,7 +20,7 @@ from etcdtui.model.bootstrap.plan import (
     other_settings,
 )
 from etcdtui.model.settings.setting import FILE_KEYS
-from etcdtui.model.state.advertised import parse_ip
+from etcdtui.model.state.advertised import CLIENT_PORT, parse_ip
 
 Settings = Mapping[str, Any]
 """Settings by their configuration file names. The two transport security settings are nested mappings."""

@@ -4,9 +4,10 @@ import re
 from collections.abc import Mapping
 
 from etcdtui.model.settings.config_file import changed_file, load, settings_of
-from etcdtui.model.settings.effective import Launch, split_urls
+from etcdtui.model.settings.effective import Launch
 from etcdtui.model.settings.setting import Changes, variable_of
 from etcdtui.model.settings.temporary import Place, isolation
+from etcdtui.model.settings.urls import split_urls
 from etcdtui.model.settings.values import file_values
 
 LOOPBACK = "http://127.0.0.1:0"

@@ -7,9 +7,10 @@ from dataclasses import replace
 
 from etcdtui.errors import UsageError
 from etcdtui.model.durations import go_nanoseconds
-from etcdtui.model.settings.effective import split_urls, startup_problems
+from etcdtui.model.settings.effective import startup_problems
 from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.setting import FILE_KEYS, Changes, Setting
+from etcdtui.model.settings.urls import split_urls
 from etcdtui.model.settings.versions import is_version_specific, refused
 from etcdtui.model.text import sanitize
 from etcdtui.suggestions import Command

@@ -28,7 +28,7 @@ from etcdtui.ops.actions.settings import set_unset as settings_actions
 from etcdtui.ops.actions.settings.new_settings import read_settings
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.recovery import CheckNewestData, NoQuorum
-from etcdtui.ops.arguments.settings import EndpointsStay, Reconfigure
+from etcdtui.ops.arguments.settings import EndpointsStay, Reconfigure, Restart
 from etcdtui.ops.engine.action import (
     Action,
     Kind,
@@ -50,18 +50,14 @@ from etcdtui.ops.shared.ca_key import CaKeyOption
 from etcdtui.ops.shared.checks.archived_data import require_finished
 from etcdtui.ops.shared.clients.lockout import remote_api_servers
 from etcdtui.ops.shared.maintenance.compare import compare_step
-from etcdtui.ops.shared.reconfigure import NodeChange, Restart, change_steps
+from etcdtui.ops.shared.reconfigure import NodeChange, change_steps
 from etcdtui.ops.shared.recovery import steps as recovery_steps
 from etcdtui.ops.shared.recovery.v2_keys import plan_transfer
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import (
-    NewNode,
-    has_hosts,
-    on_hosts,
-    settings_of,
-)
+from etcdtui.providers.capabilities import has_hosts, on_hosts, settings_of
 from etcdtui.providers.offline.data_dir import largest
 from etcdtui.providers.parts.hosts import HostAccess
+from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.providers.settings.node_files import FileEdit
 
 _PEER = "initial-advertise-peer-urls"

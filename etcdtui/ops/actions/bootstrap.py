@@ -10,6 +10,7 @@ from etcdtui.errors import CannotPlan, NotOffered, UsageError
 from etcdtui.model.bootstrap.plan import exposure
 from etcdtui.model.cluster import ClusterState, Member, Node, RunState
 from etcdtui.model.notes import NoteKind, StepResult, Topic, effect, suggestion, warning
+from etcdtui.model.state import client_access
 from etcdtui.model.state.quorum import is_unknown, quorum_status
 from etcdtui.model.text import name_list, plural, sanitize
 from etcdtui.ops.actions.access import auth
@@ -218,7 +219,7 @@ def plan_bootstrap(request: Request) -> Plan:
 def _users(request: Request) -> tuple[Step, ...]:
     """Return the steps that create root, with the password of the profile, and enable authentication."""
     user = request.provider.observer.etcd_user()
-    if user is None or user.user != auth.ROOT:
+    if user is None or user.user != client_access.ROOT:
         who = f"the etcd user {sanitize(user.user)}" if user else "no etcd user"
         text = f"auth: the bootstrap creates the user root, but the profile has {who}"
         raise UsageError(text, "set the user to root in the profile; use auth-enable to create other users")

@@ -20,8 +20,7 @@ from etcdtui.etcd.values import KeyValue
 from etcdtui.model.cluster import ClusterState, Member
 from etcdtui.model.notes import StepResult
 from etcdtui.model.text import sanitize
-from etcdtui.ops.arguments.base import Lock as Lock
-from etcdtui.ops.arguments.base import StepArgs, Trait
+from etcdtui.ops.arguments.base import Lock, StepArgs, Trait
 from etcdtui.ops.arguments.cluster import Wait
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.engine.records.audit import AuditLog
@@ -30,7 +29,6 @@ from etcdtui.providers.base import (
 )
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.progress import LISTENER, Listener
-from etcdtui.providers.progress import report_progress as report_progress
 
 Scan = Callable[[bytes, bytes, int], Iterator[KeyValue]]
 

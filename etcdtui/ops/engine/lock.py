@@ -29,13 +29,13 @@ from etcdtui.etcd.values import KeyValue
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
-from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.arguments.base import Lock, Trait
 from etcdtui.ops.engine.answers import Answer, Lift, Pass, Refusal
 from etcdtui.ops.engine.consent import CHANGE_LOCK
-from etcdtui.ops.engine.executors import Context, Lock, required_lock
+from etcdtui.ops.engine.executors import Context, required_lock
 from etcdtui.ops.engine.plan import Plan, Step
-from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.audit import who
+from etcdtui.providers import process_identity
 from etcdtui.providers.base import Provider, boottime
 from etcdtui.providers.parts import nodes as parts
 from etcdtui.providers.process_identity import ProcessIdentity
@@ -85,7 +85,7 @@ class LockOwner:
         """
         if self.owner is None or not self.owner.is_here:
             return False
-        return not self.owner.alive or self.owner == store.current()
+        return not self.owner.alive or self.owner == process_identity.current()
 
     def sentence(self, remaining: int | None = None) -> str:
         """Describe the lock's owner, operation and start time.
@@ -104,7 +104,7 @@ class LockOwner:
 
 def holder_of(plan: Plan) -> LockOwner:
     """Return this process as the owner of a lock for a plan."""
-    return LockOwner(who()["user"] or "?", store.current(), plan.id, plan.title, time.time())
+    return LockOwner(who()["user"] or "?", process_identity.current(), plan.id, plan.title, time.time())
 
 
 class NodeLockHeldError(GuardRefused):

@@ -19,10 +19,9 @@ from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.base import Args, Arguments
 from etcdtui.ops.arguments.nodes import NodeRunState
 from etcdtui.ops.arguments.rolling import HealthyAgain
-from etcdtui.ops.arguments.settings import Reconfigure
-from etcdtui.ops.arguments.settings import Restart as Restart
+from etcdtui.ops.arguments.settings import Reconfigure, Restart
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.executors import Context, executor, report_progress
+from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.ops.engine.waiting import WaitEnd, wait_for
@@ -31,6 +30,7 @@ from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.rolling import steps as rolling_steps
 from etcdtui.providers.capabilities import settings_of
 from etcdtui.providers.operation import Operation, joined
+from etcdtui.providers.progress import report_progress
 
 STARTUP_PERIOD = 2.0
 """Seconds that a process must keep running to count as started, if etcd's API cannot be asked."""

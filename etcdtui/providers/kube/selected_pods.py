@@ -11,8 +11,7 @@ from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.findings.environment import unmanaged_nodes
 from etcdtui.model.health import Finding
 from etcdtui.model.observed.evidence import parse_address
-from etcdtui.model.settings.effective import split_urls
-from etcdtui.model.settings.urls import bracketed
+from etcdtui.model.settings.urls import bracketed, split_urls
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.connection.websocket import ExecTarget

@@ -6,9 +6,9 @@ from functools import partial
 from typing import Any, cast
 
 from etcdtui.model.text import sanitize
-from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection.api import ApiForbidden
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
+from etcdtui.providers.parts.nodes import NewNode
 
 Merge = Callable[[Sequence[Any]], Any]
 

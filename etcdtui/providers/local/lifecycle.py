@@ -9,7 +9,6 @@ from functools import partial
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.settings.secret_values import masked_line
 from etcdtui.providers.base import STOP_TIMEOUT
-from etcdtui.providers.capabilities import Release
 from etcdtui.providers.local.binaries import Binary
 from etcdtui.providers.local.cluster import (
     DIRECTORY_LOCK_TIMEOUT,
@@ -22,6 +21,7 @@ from etcdtui.providers.local.cluster import (
 from etcdtui.providers.local.cluster_file import CLUSTER_FILE, locked
 from etcdtui.providers.local.node import wait_for_exit
 from etcdtui.providers.operation import Operation, StartMethod, announce_start
+from etcdtui.providers.parts.nodes import Release
 from etcdtui.providers.start_method import with_command
 
 KILL_WAIT = 5.0

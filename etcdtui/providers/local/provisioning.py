@@ -7,13 +7,13 @@ from functools import partial
 from etcdtui.errors import NodeError, ProviderError, file_errors
 from etcdtui.model.notes import StepResult
 from etcdtui.model.state.membership import initial_cluster_flag
-from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.local.cluster import DIRECTORY_LOCK_TIMEOUT, LocalCluster
 from etcdtui.providers.local.cluster_file import CLUSTER_FILE, ClusterSpec, NodeSpec, locked
 from etcdtui.providers.local.data_dir import ARCHIVES, LocalData, check_no_member
 from etcdtui.providers.local.ports import free_ports, port_of
 from etcdtui.providers.offline.archive import FORMER_MEMBER_ARCHIVE
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.parts.nodes import NewNode
 
 
 class LocalProvisioning:

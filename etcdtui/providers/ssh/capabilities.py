@@ -21,9 +21,9 @@ from etcdtui.model.settings.setting import Changes, Setting
 from etcdtui.model.state.client_access import ApiClient
 from etcdtui.model.state.dependents import Dependent
 from etcdtui.model.state.unfinished import OperationRecord
-from etcdtui.providers.capabilities import NewNode, Release
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.parts.hosts import Installation, LastUse, Proposal
+from etcdtui.providers.parts.nodes import NewNode, Release
 from etcdtui.providers.settings.node_files import FileEdit
 from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.tasks import parallel

@@ -10,8 +10,8 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.model.notes import task
 from etcdtui.model.text import sanitize
-from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.providers.setup.host_setup import HostSetup
 from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.providers.ssh.endpoint import tls_files

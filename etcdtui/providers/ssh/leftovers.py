@@ -36,7 +36,8 @@ from etcdtui.providers.ssh.host.releases.plain_binary import VERSIONS_DIR
 from etcdtui.providers.ssh.host.releases.versions import TARBALL_DIR
 from etcdtui.providers.ssh.host.service.image import CACHES
 from etcdtui.providers.ssh.host.service.managers import manager_of
-from etcdtui.providers.ssh.host.settings.sources import SettingsSource, read
+from etcdtui.providers.ssh.host.settings.source import SettingsSource
+from etcdtui.providers.ssh.host.settings.sources import read
 from etcdtui.tasks import parallel
 
 _SCRATCH_DIRS = ("/tmp", "/var/tmp")  # noqa: S108  # only listed

@@ -36,7 +36,7 @@ from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.state.membership import member_by_urls
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.base import LoggedIn, NoPrompter, Prompter, Provider
-from etcdtui.providers.capabilities import NewNode
+from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.providers.parts.reading import Inspector, NodeSearch, Polled
 from etcdtui.providers.ssh import capabilities as parts
 from etcdtui.providers.ssh.connection.hints import HintFile

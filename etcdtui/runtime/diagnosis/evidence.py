@@ -15,7 +15,7 @@ from etcdtui.etcd.exit_reason import EXIT_LOG_LINES
 from etcdtui.etcd.log_groups import group_warnings
 from etcdtui.etcd.starts import read_starts
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, State
-from etcdtui.model.findings import startup
+from etcdtui.model.findings import startup_errors
 from etcdtui.model.findings.causes.incident import (
     client_urls,
     distinct_rows,
@@ -261,7 +261,9 @@ class _Node:
         if self._session.provider.inspector.needs_helper_pod:
             # The data and the binary of a pod that does not run would need a helper pod.
             return
-        failure = startup.recognize(error or next((line for line in run[-200:] if _MISMATCH in line), ""))
+        failure = startup_errors.recognize(
+            error or next((line for line in run[-200:] if _MISMATCH in line), "")
+        )
         may_be_settings = failure is None or failure.check == "settings" or failure.is_in_facts
         if failure and rule_for(failure.code).needs_quorum:
             self._read_data(node.name)

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from etcdtui.etcd.exit_reason import exit_reason, last_run
 from etcdtui.etcd.starts import READY, SHUTDOWN, parse_time
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
-from etcdtui.model.findings import startup
+from etcdtui.model.findings import startup_errors
 from etcdtui.model.findings.logs import LINES, Log
 from etcdtui.model.monitoring.log_line import read_line
 from etcdtui.runtime.diagnosis import slow_clients
@@ -50,11 +50,11 @@ def _startup_error(row: EndpointRow, lines: Sequence[str]) -> tuple[str, bool]:
     if row.node is not None and row.node.run_state is RunState.RUNNING:
         # A member that has served logs the same messages about other members.
         texts = () if has_served else (read_line(line).text for line in run[-200:])
-        known = ((text, startup.recognize(text)) for text in texts)
+        known = ((text, startup_errors.recognize(text)) for text in texts)
         return next((text for text, failure in known if failure and failure.while_running), ""), False
     fatal = exit_reason(run, fatal_only=True)
     reason = fatal or exit_reason(run[-3:])
-    if startup.recognize(reason):
+    if startup_errors.recognize(reason):
         return reason, False
     if has_served or len(run) >= LINES:
         return "", False
@@ -77,7 +77,7 @@ def exit_error(run: Sequence[str]) -> str:
 
 def has_crashed(run: Sequence[str], error: str) -> bool:
     """Return whether an error has ended a run that served. etcd can also fail before it logs its start."""
-    failure = startup.recognize(error)
+    failure = startup_errors.recognize(error)
     is_early = not exit_reason(run, fatal_only=True) or (failure is not None and failure.check == "settings")
     return bool(error) and not is_early and any(READY in line for line in run) and not was_shut_down(run)
 

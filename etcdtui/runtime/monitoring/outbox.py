@@ -15,7 +15,7 @@ from pathlib import Path
 from etcdtui.config.profiles import OnFinding
 from etcdtui.model.findings.resolution import Sighting
 from etcdtui.model.state.events import Severity
-from etcdtui.ops.engine.records import store
+from etcdtui.providers import process_identity
 from etcdtui.runtime.monitoring.alert_targets import AlertTarget, targets_of
 from etcdtui.runtime.monitoring.delivery_record import DeliveryRecord, locked
 from etcdtui.runtime.monitoring.payload import payload_of
@@ -266,7 +266,7 @@ class Outbox:
         with locked(self._file, ".lock"):
             record = DeliveryRecord.read(self._file)
             for key, sighting in self._unstored.items():
-                record.senders[key] = store.current()
+                record.senders[key] = process_identity.current()
                 if sighting is not None:
                     record.sightings[key] = sighting
 

@@ -9,8 +9,9 @@ from etcdtui.model.findings.settings import address_repair, has_never_run
 from etcdtui.model.health import Finding
 from etcdtui.model.observed.evidence import parse_address
 from etcdtui.model.observed.network import Layer
-from etcdtui.model.settings.effective import split_urls, with_hosts
+from etcdtui.model.settings.effective import with_hosts
 from etcdtui.model.settings.member import Flaw
+from etcdtui.model.settings.urls import split_urls
 from etcdtui.model.state.advertised import is_loopback
 
 

@@ -11,8 +11,8 @@ from etcdtui.model.findings.base import names
 from etcdtui.model.findings.causes.incident import Incident, is_running, peer_urls
 from etcdtui.model.observed.evidence import parse_address
 from etcdtui.model.redaction import is_harmless
-from etcdtui.model.settings.effective import split_urls
 from etcdtui.model.settings.member import MemberSettings
+from etcdtui.model.settings.urls import split_urls
 from etcdtui.model.settings.values import TYPES, is_per_member, is_same, parse_value
 
 DATA_SETTINGS = ("data-dir", "wal-dir")

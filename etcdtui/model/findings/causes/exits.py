@@ -5,7 +5,7 @@ from dataclasses import replace
 from itertools import takewhile
 
 from etcdtui.model.cluster import EndpointRow
-from etcdtui.model.findings import startup
+from etcdtui.model.findings import startup_errors
 from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.causes.differences import DATA_SETTINGS
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, peer_urls
@@ -17,7 +17,7 @@ from etcdtui.model.findings.startup_errors import common_form
 from etcdtui.model.findings.steps import step_for
 from etcdtui.model.health import Remedy, Step
 from etcdtui.model.observed.evidence import LogTopic
-from etcdtui.model.settings.effective import split_urls
+from etcdtui.model.settings.urls import split_urls
 from etcdtui.model.state.space import low_disks
 from etcdtui.model.text import name_list, si_bytes
 from etcdtui.model.unknown import PRESENT
@@ -39,14 +39,14 @@ def port_in_use(error: str) -> int:
 
 def refuted(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report an error in the log that a value of the present contradicts."""
-    failure = startup.recognize(incident.exit_error(row))
+    failure = startup_errors.recognize(incident.exit_error(row))
     logged = [x for x in incident.with_code(failure.code) if x.row == row.key] if failure else []
     if not failure or not logged or not (fact := _contradiction(incident, row, failure)):
         return None
     return replace(may_start(incident, row, fact), explains=tuple(logged))
 
 
-def _contradiction(incident: Incident, row: EndpointRow, failure: startup.Failure) -> str:
+def _contradiction(incident: Incident, row: EndpointRow, failure: startup_errors.Failure) -> str:
     """Return the value that contradicts a known error; empty if there is none, or if it was not read."""
     node = incident.node(row)
     error = incident.exit_error(row)
@@ -255,7 +255,7 @@ def exited(incident: Incident, row: EndpointRow) -> Cause | None:
 
 def _change_since_error(incident: Incident, row: EndpointRow) -> str:
     """Return a reason why the next start can end differently; empty without one."""
-    failure = startup.recognize(incident.exit_error(row))
+    failure = startup_errors.recognize(incident.exit_error(row))
     if failure and failure.check == "lost data" and storage_of(incident.state, row).data is PRESENT:
         return "its data directory has a WAL and a database again"
 
@@ -272,7 +272,7 @@ def start_remedies(incident: Incident, row: EndpointRow) -> tuple[Remedy, ...]:
 
 
 def _exited(incident: Incident, row: EndpointRow, error: str, *, can_succeed: bool) -> Cause:
-    failure = startup.recognize(error)
+    failure = startup_errors.recognize(error)
     has_crashed = incident.node(row).has_crashed
     keeps_failing = not can_succeed or (row.node is not None and row.node.is_restarting and not has_crashed)
     step: Step | None = None

@@ -14,8 +14,7 @@ from etcdtui.model.findings.consistency import replace_manually
 from etcdtui.model.findings.rules import Trait, has_trait
 from etcdtui.model.findings.startup_errors import recognize
 from etcdtui.model.health import Remedy
-from etcdtui.model.settings.effective import split_urls
-from etcdtui.model.settings.urls import cluster_entries
+from etcdtui.model.settings.urls import cluster_entries, split_urls
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.suggestions import Command
 

@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 
 from etcdtui.model.cluster import EndpointRow
-from etcdtui.model.findings import startup
+from etcdtui.model.findings import startup_errors
 from etcdtui.model.findings.base import names, on_node, run
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, peer_urls
 from etcdtui.model.findings.causes.links import identity_of
@@ -20,7 +20,7 @@ from etcdtui.model.observed.evidence import parse_address
 from etcdtui.model.observed.facts import CertificateFact, Defect, Role
 from etcdtui.model.observed.network import Layer
 from etcdtui.model.releases.versions import parse_version
-from etcdtui.model.settings.effective import split_urls
+from etcdtui.model.settings.urls import split_urls
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.state.quorum import quorum_of, quorum_status
 from etcdtui.model.tls_errors import EXPIRED, UNKNOWN_CA
@@ -379,7 +379,7 @@ def other_version(incident: Incident, row: EndpointRow) -> Cause | None:
         return None
     old = parse_version(right)
     new = parse_version(member_version)
-    failure = startup.recognize(error)
+    failure = startup_errors.recognize(error)
     if (
         old
         and new

@@ -23,9 +23,9 @@ from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.observed.evidence import parse_address
 from etcdtui.model.observed.network import Layer
 from etcdtui.model.redaction import is_harmless, public_value
-from etcdtui.model.settings.effective import is_enabled, moved_peer_urls, split_urls
+from etcdtui.model.settings.effective import is_enabled, moved_peer_urls
 from etcdtui.model.settings.member import REMOVE_ONE, Flaw
-from etcdtui.model.settings.urls import url_repair
+from etcdtui.model.settings.urls import split_urls, url_repair
 from etcdtui.model.settings.values import QUOTA, TYPES, WORKING_RANGES, is_per_member, parse_value
 from etcdtui.model.state.advertised import advertises_loopback, is_loopback
 from etcdtui.model.state.space import is_unusable_quota

@@ -14,7 +14,7 @@ from etcdtui.model.findings.mounts import storage_of
 from etcdtui.model.observed.evidence import NodeEvidence
 from etcdtui.model.observed.surroundings import UnitFailure
 from etcdtui.model.observed.unit_results import AT_START, UNIT_RESULTS, Mark, UnitResult
-from etcdtui.model.settings.effective import split_urls
+from etcdtui.model.settings.urls import split_urls
 from etcdtui.model.unknown import ABSENT, PRESENT
 
 _SERIES = 3

@@ -9,7 +9,7 @@ from etcdtui.model.findings.causes.incident import Incident
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding
 from etcdtui.model.redaction import is_harmless, public_value
-from etcdtui.model.settings.effective import split_urls
+from etcdtui.model.settings.urls import split_urls
 from etcdtui.model.text import name_list, sanitize
 
 _FAILED_STARTS = (

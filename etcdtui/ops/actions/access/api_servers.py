@@ -18,6 +18,7 @@ from etcdtui.ops.actions.certs.root_login import dial_as_root, find_ca_key
 from etcdtui.ops.actions.settings.set_unset import review_lines
 from etcdtui.ops.arguments.access import GrantRoot
 from etcdtui.ops.arguments.nodes import QuorumAfterLoss
+from etcdtui.ops.arguments.settings import Restart
 from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
@@ -25,7 +26,7 @@ from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.safety.service import read_dependents
 from etcdtui.ops.shared.clients import dependents, lockout
 from etcdtui.ops.shared.maintenance.executors import voter
-from etcdtui.ops.shared.reconfigure import NodeChange, Restart, change_steps
+from etcdtui.ops.shared.reconfigure import NodeChange, change_steps
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import has_hosts, settings_of
 from etcdtui.providers.certs.parse import common_name_of, load

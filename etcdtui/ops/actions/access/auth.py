@@ -20,8 +20,7 @@ from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.errors import is_transient
 from etcdtui.etcd.values import Permission, prefix_range
 from etcdtui.model.notes import Note, StepResult, harm
-from etcdtui.model.state.client_access import ROOT as ROOT
-from etcdtui.model.state.client_access import ApiClient, can_log_in
+from etcdtui.model.state.client_access import ROOT, ApiClient, can_log_in
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.model.waivers import Risk

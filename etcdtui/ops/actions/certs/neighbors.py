@@ -9,7 +9,7 @@ from etcdtui.model.cluster import EndpointStatus
 from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.certs import RestartNeighbor
-from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, report_progress
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.shared.nodes.executors import stop
 from etcdtui.ops.shared.rolling.steps import SETTLE_TIMEOUT
@@ -18,6 +18,7 @@ from etcdtui.providers.base import STOP_TIMEOUT, Provider
 from etcdtui.providers.capabilities import lifecycle_of
 from etcdtui.providers.certs.layout import TlsLayout
 from etcdtui.providers.operation import joined
+from etcdtui.providers.progress import report_progress
 
 QUORUM_WAIT = 30.0
 POLL_INTERVAL = 0.5

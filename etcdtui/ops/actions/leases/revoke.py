@@ -29,13 +29,14 @@ from etcdtui.ops.arguments.keys import WritesAccepted
 from etcdtui.ops.arguments.leases import RevokeIsSafe, RevokeLease
 from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.answers import Lift, Pass, Refusal
-from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor, raise_if_cancelled, report_progress
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor, raise_if_cancelled
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.keys import deleted_keys, undelete_flags
 from etcdtui.ops.shared.keys.names import count_keys, join_names
 from etcdtui.ops.shared.keys.saved_by_plans import finish_file
 from etcdtui.ops.shared.maintenance.executors import voter
+from etcdtui.providers.progress import report_progress
 from etcdtui.suggestions import Command
 
 MAX_NAMED_KEYS = 50

@@ -17,7 +17,9 @@ from etcdtui.ops.shared.ca_key import ca_key_option
 from etcdtui.ops.shared.interrupted.reviewed_inputs import same_host
 from etcdtui.ops.shared.maintenance.compare import compare_step
 from etcdtui.ops.shortcuts import shortcut
-from etcdtui.providers.capabilities import NewNode, has_hosts, is_managed, provisioning_of
+from etcdtui.providers.base import is_managed
+from etcdtui.providers.capabilities import has_hosts, provisioning_of
+from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.suggestions import Option
 
 

@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, RunState
-from etcdtui.model.findings import MEMBER_LAG_WARNING
+from etcdtui.model.findings.consistency import MEMBER_LAG_WARNING
 from etcdtui.model.state import membership
 from etcdtui.model.state.membership import Prediction
 from etcdtui.model.state.quorum import (

@@ -36,20 +36,15 @@ from etcdtui.ops.arguments.members import (
     StartDependencies,
     UpdatePeerUrls,
 )
-from etcdtui.ops.engine.executors import (
-    CALL_TIMEOUT,
-    Context,
-    Done,
-    executor,
-    report_member,
-    report_progress,
-)
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, Done, executor, report_member
 from etcdtui.ops.engine.recent_poll import recent_state
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.polling import wait_until
-from etcdtui.providers.capabilities import NewNode, on_hosts, provisioning_of
+from etcdtui.providers.capabilities import on_hosts, provisioning_of
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.orchestrated import orchestrated
+from etcdtui.providers.parts.nodes import NewNode
+from etcdtui.providers.progress import report_progress
 from etcdtui.tasks import parallel
 
 PERSIST_ATTEMPTS = 3

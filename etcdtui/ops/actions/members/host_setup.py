@@ -12,7 +12,7 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.shared.ca_key import CaKeyOption
-from etcdtui.providers.capabilities import NewNode
+from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.user_files import user_path
 
 

@@ -47,8 +47,8 @@ from etcdtui.ops.shared.maintenance.compare import compare_step
 from etcdtui.ops.shared.rolling import steps as rolling_steps
 from etcdtui.ops.shared.rolling.checks import is_healthy
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.orchestrated import orchestrated
+from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.suggestions import Command
 
 JOIN_TIMEOUT = 300.0

@@ -35,9 +35,10 @@ from etcdtui.ops.engine.verifications import CheckResult, verification
 from etcdtui.ops.shared.clients.dependent_plans import retires_node
 from etcdtui.ops.shared.rolling.checks import unhealthy_members
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import NewNode, has_member_scripts
+from etcdtui.providers.capabilities import has_member_scripts
 from etcdtui.providers.operation import Operation, joined
 from etcdtui.providers.orchestrated import orchestrated
+from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.suggestions import Command
 
 

@@ -27,14 +27,9 @@ from etcdtui.ops.shared.maintenance.steps import disarm_step
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.rolling.checks import is_healthy
 from etcdtui.ops.shortcuts import shortcut
-from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import (
-    NewNode,
-    has_hosts,
-    is_managed,
-    on_hosts,
-    provisioning_of,
-)
+from etcdtui.providers.base import Provider, is_managed
+from etcdtui.providers.capabilities import has_hosts, on_hosts, provisioning_of
+from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.suggestions import Command, Option
 
 

@@ -45,18 +45,17 @@ from etcdtui.ops.shared.nodes import steps as nodes
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.rolling import steps as rolling_steps
 from etcdtui.ops.shared.rolling.checks import is_healthy
-from etcdtui.providers.base import Provider
+from etcdtui.providers.base import Provider, is_managed
 from etcdtui.providers.capabilities import (
-    NewNode,
     has_hosts,
     has_member_scripts,
     has_pods,
-    is_managed,
     lifecycle_of,
     provisioning_of,
     settings_of,
 )
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.parts.nodes import NewNode
 
 MEMBER_STABLE_PERIOD = 6.0
 """Time in seconds that a new member must stay healthy. etcd only treats a member as connected after 5 s."""

@@ -14,17 +14,12 @@ from etcdtui.model.notes import Note, StepResult, task
 from etcdtui.ops.actions.purge.filters import PurgeOptions
 from etcdtui.ops.actions.purge.selection import RISKS, Selection, Tally
 from etcdtui.ops.arguments.keys import DeletePurged, SavePurged
-from etcdtui.ops.engine.executors import (
-    CALL_TIMEOUT,
-    Context,
-    executor,
-    raise_if_cancelled,
-    report_progress,
-)
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor, raise_if_cancelled
 from etcdtui.ops.shared.keys import deleted_keys
 from etcdtui.ops.shared.keys.names import count_keys
 from etcdtui.ops.shared.keys.saved_by_plans import finish_file
 from etcdtui.ops.shared.maintenance.executors import voter
+from etcdtui.providers.progress import report_progress
 from etcdtui.suggestions import Command
 
 BATCH_KEYS, _BATCH_BYTES = 100, 1_000_000

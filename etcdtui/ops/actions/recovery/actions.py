@@ -15,7 +15,7 @@ from etcdtui.errors import CannotPlan, GuardRefused, NodeError, UsageError
 from etcdtui.etcd.storage.admin_data import read_admin_data
 from etcdtui.etcd.storage.database import DAMAGED, read_file
 from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, Node
-from etcdtui.model.findings import startup
+from etcdtui.model.findings import startup_errors
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.identity import Identity
 from etcdtui.model.notes import Note, Topic, effect, harm, task, warning
@@ -61,8 +61,8 @@ from etcdtui.ops.shared.recovery.v2_keys import (
     plan_transfer,
 )
 from etcdtui.ops.shared.statefulset.lost_pods import LostOption
-from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import data_of, has_pods, is_managed, offline_tools
+from etcdtui.providers.base import Provider, is_managed
+from etcdtui.providers.capabilities import data_of, has_pods, offline_tools
 from etcdtui.providers.offline.data_dir import StoredData, find_gap, largest
 from etcdtui.providers.offline.sole_member import SoleMember
 from etcdtui.suggestions import Command
@@ -380,7 +380,7 @@ def _data_rank(held: Mapping[str, StoredData], pair: Pair) -> tuple[int, int, in
     if data is None or not (data.raft_term or data.raft_index):
         return 0, 0, 0
 
-    failure = startup.recognize(node.detail)
+    failure = startup_errors.recognize(node.detail)
     is_damaged = failure is not None and failure.check == "damaged data"
     has_failed_as_removed = failure is not None and failure.code is Code.MEMBER_REMOVED
     is_removed = data.member_id in data.removed or has_failed_as_removed

@@ -38,7 +38,8 @@ from etcdtui.ops.shared.recovery import steps as recovery_steps
 from etcdtui.ops.shared.recovery.member_files import current_fingerprint, work_directory
 from etcdtui.ops.shared.recovery.restore_source import restore_source
 from etcdtui.ops.shared.recovery.v2_keys import DirectoryOption, plan_transfer
-from etcdtui.providers.capabilities import data_of, is_managed
+from etcdtui.providers.base import is_managed
+from etcdtui.providers.capabilities import data_of
 from etcdtui.suggestions import Command
 
 

@@ -33,8 +33,8 @@ from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.recovery import steps as recovery_steps
 from etcdtui.ops.shared.recovery.alarms import CLEAR_ALARMS
 from etcdtui.ops.shared.recovery.steps import RESTART_WATCHERS
-from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import data_of, is_managed
+from etcdtui.providers.base import Provider, is_managed
+from etcdtui.providers.capabilities import data_of
 from etcdtui.providers.offline.archive import UNDOABLE_ARCHIVE
 from etcdtui.providers.offline.conflicts import KEEP_ONE, conflict_with_serving, rival_clusters
 from etcdtui.providers.offline.data_dir import (

@@ -44,8 +44,8 @@ from etcdtui.ops.shared.maintenance.checks import QUOTA_FULL_PERCENT
 from etcdtui.ops.shared.maintenance.executors import running_quota
 from etcdtui.ops.shared.reconfigure import NodeChange, change_steps, verifier
 from etcdtui.ops.shared.rolling import steps as rolling_steps
-from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import is_managed, settings_of
+from etcdtui.providers.base import Provider, is_managed
+from etcdtui.providers.capabilities import settings_of
 from etcdtui.providers.settings.node_files import FileEdit
 from etcdtui.suggestions import Command
 

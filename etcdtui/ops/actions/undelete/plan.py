@@ -17,7 +17,7 @@ from etcdtui.ops.arguments.backups import UndeleteFits, UndeleteKeys
 from etcdtui.ops.arguments.keys import WritesAccepted
 from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.answers import Lift, Pass, Refusal
-from etcdtui.ops.engine.executors import Context, executor, report_progress
+from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.records.store import PlanStore
@@ -26,6 +26,7 @@ from etcdtui.ops.shared.keys.names import join_names, to_text
 from etcdtui.ops.shared.keys.objects import describe
 from etcdtui.ops.shared.maintenance.checks import QUOTA_FULL_PERCENT
 from etcdtui.ops.shared.maintenance.executors import voter
+from etcdtui.providers.progress import report_progress
 
 
 def prepare(

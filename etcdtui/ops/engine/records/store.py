@@ -29,8 +29,7 @@ from etcdtui.ops.engine.plan_migration import interrupted_plan, saved_plan
 from etcdtui.ops.engine.records.audit import sync_directory, who
 from etcdtui.ops.engine.records.reserve import Reserve
 from etcdtui.paths import read_private, replace_file
-from etcdtui.providers.process_identity import ProcessIdentity
-from etcdtui.providers.process_identity import current as current
+from etcdtui.providers.process_identity import ProcessIdentity, current
 from etcdtui.suggestions import Command
 
 FORMAT = 6

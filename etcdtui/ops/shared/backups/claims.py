@@ -16,10 +16,9 @@ from collections.abc import Iterator
 from etcdtui.debug_log import suppress
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
-from etcdtui.ops.engine.records.store import current
 from etcdtui.ops.shared.backups.snapshots import SnapshotError
 from etcdtui.ops.shared.backups.storage import NotFound, Storage
-from etcdtui.providers.process_identity import ProcessIdentity
+from etcdtui.providers.process_identity import ProcessIdentity, current
 from etcdtui.tasks import Tasks
 
 HEARTBEAT_INTERVAL = 10.0

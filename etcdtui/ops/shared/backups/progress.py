@@ -3,7 +3,7 @@
 from collections.abc import Callable
 
 from etcdtui.model.text import si_bytes
-from etcdtui.ops.engine.executors import report_progress
+from etcdtui.providers.progress import report_progress
 
 
 def progress_reporter(expected: int, *, is_estimate: bool = False) -> Callable[[int], None]:

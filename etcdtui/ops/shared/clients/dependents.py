@@ -16,13 +16,14 @@ from etcdtui.ops.arguments.cluster import (
     RestartDependents,
     WaitForDependents,
 )
-from etcdtui.ops.engine.executors import Context, executor, raise_if_cancelled, report_progress
+from etcdtui.ops.engine.executors import Context, executor, raise_if_cancelled
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.engine.safety.closing import STABLE_PERIOD
 from etcdtui.ops.engine.verifications import running_voters
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import control_planes, need
 from etcdtui.providers.operation import Operation, joined
+from etcdtui.providers.progress import report_progress
 from etcdtui.suggestions import Command
 from etcdtui.tasks import parallel
 

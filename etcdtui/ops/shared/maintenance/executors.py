@@ -15,13 +15,14 @@ from etcdtui.model.state.space import largest_database, space_of, spaces, time_f
 from etcdtui.model.text import name_list, sanitize, si_bytes
 from etcdtui.ops.arguments.maintenance import PROBE, Compact, Defragment, DisarmAlarm, VerifyWrites
 from etcdtui.ops.arguments.rolling import MoveLeader
-from etcdtui.ops.engine.executors import CALL_TIMEOUT, EXECUTORS, Context, executor, report_progress
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, EXECUTORS, Context, executor
 from etcdtui.ops.engine.lock import candidates
 from etcdtui.ops.shared.maintenance.checks import (
     NEGLIGIBLE_FREE_BYTES,
     NEGLIGIBLE_FREE_PERCENT,
     describe_reclaimed,
 )
+from etcdtui.providers.progress import report_progress
 from etcdtui.suggestions import Command
 
 COMPACT_TIMEOUT = 600.0

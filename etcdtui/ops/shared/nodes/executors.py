@@ -6,7 +6,7 @@ from etcdtui.errors import GuardRefused, NotOffered, PlanStale
 from etcdtui.model.notes import StepResult
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.nodes import KillNode, RestartNode, StartAll, StartNode, StopAll, StopNode
-from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, Done, executor, report_progress
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, Done, executor
 from etcdtui.ops.engine.records.last_seen import accept, accept_serving
 from etcdtui.ops.engine.safety.transition import is_in_transition
 from etcdtui.ops.shared.nodes.data_checks import check_start
@@ -18,6 +18,7 @@ from etcdtui.providers.moment import end_moment
 from etcdtui.providers.operation import Operation, joined
 from etcdtui.providers.orchestrated import orchestrated
 from etcdtui.providers.parts.nodes import Lifecycle
+from etcdtui.providers.progress import report_progress
 from etcdtui.tasks import on_timeout
 
 SLOW_STOP_THRESHOLD = 2.0

@@ -11,8 +11,8 @@ from etcdtui.ops.engine.executors import Context
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.shared.nodes.executors import stop
 from etcdtui.ops.shared.nodes.steps import Pair, bare_stop, start_again, start_step, stop_step
-from etcdtui.providers.base import STOP_TIMEOUT, Provider
-from etcdtui.providers.capabilities import has_hosts, is_managed, lifecycle_of, provisioning_of
+from etcdtui.providers.base import STOP_TIMEOUT, Provider, is_managed
+from etcdtui.providers.capabilities import has_hosts, lifecycle_of, provisioning_of
 from etcdtui.providers.operation import Operation, joined
 from etcdtui.suggestions import Option
 

@@ -37,11 +37,8 @@ from etcdtui.ops.shared.recovery import pods as statefulset
 from etcdtui.ops.shared.recovery.alarms import CLEAR_ALARMS
 from etcdtui.ops.shared.recovery.executors import plan_restore, plan_stage, plan_unstage
 from etcdtui.ops.shared.recovery.v2_keys import V2Transfer
-from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import (
-    data_of,
-    is_managed,
-)
+from etcdtui.providers.base import Provider, is_managed
+from etcdtui.providers.capabilities import data_of
 from etcdtui.providers.offline.data_dir import StoredData, newest
 from etcdtui.suggestions import Command
 

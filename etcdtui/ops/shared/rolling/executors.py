@@ -29,14 +29,7 @@ from etcdtui.ops.arguments.rolling import (
     ValidateDowngrade,
 )
 from etcdtui.ops.engine.answers import Refusal
-from etcdtui.ops.engine.executors import (
-    CALL_TIMEOUT,
-    Context,
-    Done,
-    executor,
-    raise_if_cancelled,
-    report_progress,
-)
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, Done, executor, raise_if_cancelled
 from etcdtui.ops.shared.checks.quorum import quorum_after_loss
 from etcdtui.ops.shared.nodes.executors import stop
 from etcdtui.ops.shared.nodes.restart_check import check_restart
@@ -47,6 +40,7 @@ from etcdtui.polling import wait_until
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.capabilities import lifecycle_of, offline_tools, on_hosts
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.progress import report_progress
 
 
 @executor(MoveLeader)

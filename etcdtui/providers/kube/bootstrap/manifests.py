@@ -6,7 +6,6 @@ from dataclasses import dataclass
 from typing import Any
 
 from etcdtui.model.bootstrap.plan import (
-    CLIENT_PORT,
     METRICS_PORT,
     PEER_PORT,
     KubeBootstrap,
@@ -15,6 +14,7 @@ from etcdtui.model.bootstrap.plan import (
     planned_version,
 )
 from etcdtui.model.settings.etcd_config import KUBE_TLS, as_yaml, pod_settings
+from etcdtui.model.state.advertised import CLIENT_PORT
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.providers.certs.issue import Names
 from etcdtui.providers.certs.store import OPERATOR, PkiStore

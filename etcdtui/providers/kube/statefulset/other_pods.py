@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 
-from etcdtui.model.settings.effective import split_urls
+from etcdtui.model.settings.urls import split_urls
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.providers.kube.statefulset.observe.resources import (

@@ -14,7 +14,6 @@ from etcdtui.debug_log import log_error, suppress
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.etcd.access import ClientTls, Credentials
 from etcdtui.model.bootstrap.plan import (
-    CLIENT_PORT,
     PEER_PORT,
     PEER_URLS,
     BinarySource,
@@ -28,13 +27,14 @@ from etcdtui.model.bootstrap.plan import (
 )
 from etcdtui.model.notes import StepResult, warning
 from etcdtui.model.settings import etcd_config
+from etcdtui.model.state.advertised import CLIENT_PORT
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import Prompter
-from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.certs import provided
 from etcdtui.providers.certs.issue import utc_now
 from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.providers.preludes import EXISTS
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.setup.bootstrap import BootstrapStep, PreflightResult

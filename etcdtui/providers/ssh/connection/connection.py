@@ -14,8 +14,7 @@ from pathlib import Path
 from typing import Any
 
 import paramiko
-from paramiko.ssh_exception import ChannelException as ChannelException
-from paramiko.ssh_exception import IncompatiblePeer, SSHException
+from paramiko.ssh_exception import ChannelException, IncompatiblePeer, SSHException
 
 from etcdtui.debug_log import logger, suppress
 from etcdtui.errors import NotYet, ProviderError

@@ -9,12 +9,14 @@ from functools import partial
 from pathlib import Path
 from typing import IO
 
+from paramiko.ssh_exception import ChannelException
+
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError, os_errors
 from etcdtui.paths import replacing
 from etcdtui.providers.ssh.connection.commands.pipes import PipeChannel
 from etcdtui.providers.ssh.connection.commands.result import MAX_OUTPUT
-from etcdtui.providers.ssh.connection.connection import ChannelException, Connection
+from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.connection.hop import CHANNEL_TIMEOUT, Hop, SessionUse, Status
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.connection.ssh_config import account

@@ -12,8 +12,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, NotYet, OutcomeUnknown, ProviderError, Unreachable
 from etcdtui.etcd.access import ClientTls
 from etcdtui.model.cluster import Member, Node, RunState
-from etcdtui.model.settings.effective import split_urls
-from etcdtui.model.settings.urls import bracketed
+from etcdtui.model.settings.urls import bracketed, split_urls
 from etcdtui.model.state.advertised import is_loopback, parse_ip
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.unknown import Unknown

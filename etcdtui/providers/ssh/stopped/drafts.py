@@ -9,9 +9,9 @@ from urllib.parse import urlsplit
 from etcdtui.model.cluster import Member
 from etcdtui.model.redaction import MASK, is_harmless
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, changed_flags
-from etcdtui.model.settings.effective import split_urls
 from etcdtui.model.settings.secret_values import is_credential, is_secret
 from etcdtui.model.settings.tls import FILE_KINDS
+from etcdtui.model.settings.urls import split_urls
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.state.membership import hardening_changes
 from etcdtui.model.text import si_bytes

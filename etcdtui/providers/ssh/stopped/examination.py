@@ -12,7 +12,7 @@ from etcdtui.model.cluster import Member
 from etcdtui.model.settings.urls import bracketed
 from etcdtui.model.state.advertised import is_loopback, parse_ip
 from etcdtui.model.text import plural
-from etcdtui.providers.capabilities import NewNode
+from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, Found, ServiceManager
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.join.new_host_files import adapt_path

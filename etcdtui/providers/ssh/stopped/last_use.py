@@ -6,7 +6,7 @@ from functools import partial
 
 from etcdtui.debug_log import suppress
 from etcdtui.model.observed.evidence import Start
-from etcdtui.model.settings.effective import split_urls
+from etcdtui.model.settings.urls import split_urls
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.offline.data_dir import DataDamaged, StoredData, inspect, inspect_survivor
 from etcdtui.providers.parts.hosts import LastUse, Origin

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from etcdtui.model.cluster import EndpointRow
-from etcdtui.model.findings import startup
+from etcdtui.model.findings import startup_errors
 from etcdtui.model.findings.causes.handshakes import replacement_in_pod
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
 from etcdtui.model.findings.causes.last_run import still_fails
@@ -37,7 +37,7 @@ def known_error(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
     error = incident.exit_error(row)
     if not error and not is_running(row) and not node.starts:
         error = "".join(node.log[-1:])
-    failure = startup.recognize(error) or startup.recognize(error.lower())
+    failure = startup_errors.recognize(error) or startup_errors.recognize(error.lower())
     if failure is None or not (step := _repair(incident, row, pod, failure, error)):
         return None
     return Cause(
@@ -51,7 +51,9 @@ def known_error(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
     )
 
 
-def _repair(incident: Incident, row: EndpointRow, pod: Pod, failure: startup.Failure, error: str) -> str:
+def _repair(
+    incident: Incident, row: EndpointRow, pod: Pod, failure: startup_errors.Failure, error: str
+) -> str:
     manifest = pod.manifest
     code = failure.code
     data_dir = incident.settings(row).get("data-dir")

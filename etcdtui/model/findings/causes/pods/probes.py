@@ -10,7 +10,8 @@ from etcdtui.model.findings.causes.search import Search
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.kubernetes.pods import Pod
 from etcdtui.model.observed.evidence import parse_address
-from etcdtui.model.settings.effective import is_enabled, split_urls
+from etcdtui.model.settings.effective import is_enabled
+from etcdtui.model.settings.urls import split_urls
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import plural

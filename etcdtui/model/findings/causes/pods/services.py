@@ -22,7 +22,7 @@ from etcdtui.model.kubernetes.comeback import service_flaw, unready_flaw
 from etcdtui.model.kubernetes.pods import Pod
 from etcdtui.model.observed.evidence import parse_address
 from etcdtui.model.observed.network import Layer
-from etcdtui.model.settings.effective import split_urls
+from etcdtui.model.settings.urls import split_urls
 from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.unknown import Unknown

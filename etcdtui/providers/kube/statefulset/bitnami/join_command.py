@@ -7,7 +7,6 @@ their version and on DNS. Plain etcd with ``initial-cluster-state=existing`` can
 import shlex
 from collections.abc import Sequence
 
-from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.statefulset.observe.resources import (
     JOIN_MARKER,
     Json,
@@ -15,6 +14,7 @@ from etcdtui.providers.kube.statefulset.observe.resources import (
     environment,
     without_join_command,
 )
+from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.providers.script import Script
 
 _SCRIPTS = "/opt/bitnami/scripts"

@@ -15,7 +15,6 @@ from etcdtui.model.settings.scripts import changed_script, script_values
 from etcdtui.model.settings.setting import variable_of
 from etcdtui.model.state.membership import initial_cluster_flag
 from etcdtui.model.text import sanitize
-from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import ApiRequest
 from etcdtui.providers.kube.statefulset.bitnami.join_command import bypass_blocked_reason, join_command
@@ -36,6 +35,7 @@ from etcdtui.providers.kube.statefulset.observe.resources import (
 )
 from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet, host_of, read_set
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
+from etcdtui.providers.parts.nodes import NewNode
 
 CLUSTER = "initial-cluster"
 STATE = "initial-cluster-state"

@@ -12,7 +12,6 @@ from etcdtui.model.notes import Note, StepResult, warning
 from etcdtui.model.releases.versions import version_key
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.base import STOP_TIMEOUT
-from etcdtui.providers.capabilities import Release
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import ApiError, ApiRequest, lines_of
 from etcdtui.providers.kube.siblings import concat_unique, join_texts, on_all_sets
@@ -47,6 +46,7 @@ from etcdtui.providers.kube.statefulset.provider_base import (
 from etcdtui.providers.kube.statefulset.settings.tls_files import refresh_mounts
 from etcdtui.providers.operation import Operation, joined
 from etcdtui.providers.orchestrated import RECOVER_HINT
+from etcdtui.providers.parts.nodes import Release
 from etcdtui.tasks import parallel
 
 _TAG = re.compile(r"(?P<before>.*:v?)(?P<version>\d+\.\d+\.\d+)(?P<after>[^/@]*)")

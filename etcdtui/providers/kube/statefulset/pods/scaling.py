@@ -18,7 +18,6 @@ from etcdtui.model.state.membership import initial_cluster_flag
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.polling import attempts
-from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import ApiRequest, api_errors, lines_of
 from etcdtui.providers.kube.siblings import concat_unique, on_all_sets
@@ -43,6 +42,7 @@ from etcdtui.providers.kube.statefulset.provider_base import (
     KubeProviderBase,
 )
 from etcdtui.providers.operation import Operation, joined
+from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.suggestions import Command
 
 _NAME = "name"

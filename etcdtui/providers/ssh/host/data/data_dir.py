@@ -63,7 +63,8 @@ from etcdtui.providers.ssh.host.service.managers import manager_type
 from etcdtui.providers.ssh.host.service.process import unknown_command
 from etcdtui.providers.ssh.host.settings.changes import change_settings
 from etcdtui.providers.ssh.host.settings.node_config import read_config
-from etcdtui.providers.ssh.host.settings.sources import SettingsSource, owner, read
+from etcdtui.providers.ssh.host.settings.source import SettingsSource
+from etcdtui.providers.ssh.host.settings.sources import owner, read
 from etcdtui.providers.ssh.host.shared_reads import read_shared
 from etcdtui.providers.ssh.host.writer import WRITER
 from etcdtui.suggestions import Command

@@ -8,7 +8,7 @@ from urllib.parse import urlsplit
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
-from etcdtui.model.settings.effective import split_urls
+from etcdtui.model.settings.urls import split_urls
 from etcdtui.model.state.advertised import is_loopback, parse_ip
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json

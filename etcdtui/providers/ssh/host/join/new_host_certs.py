@@ -18,7 +18,6 @@ from etcdtui.model.observed.facts import Role
 from etcdtui.model.settings.tls import KEY_OF
 from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.text import sanitize
-from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.certs.client import clean_pem
 from etcdtui.providers.certs.issue import Pair, Signer, reissue, renewed_until, sign_with, utc_now
 from etcdtui.providers.certs.layout import PublicFile, TlsLayout
@@ -35,6 +34,7 @@ from etcdtui.providers.certs.parse import (
     trust_anchor,
 )
 from etcdtui.providers.certs.validate import judge, key_problems
+from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.providers.settings.node_config import TlsFile
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.join.new_host_files import adapt_name

@@ -11,13 +11,13 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NodeError, ProviderError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.notes import StepResult
-from etcdtui.model.settings.effective import split_urls
 from etcdtui.model.settings.tls import FILE_KINDS
+from etcdtui.model.settings.urls import split_urls
 from etcdtui.model.state.advertised import is_loopback, parse_ip
 from etcdtui.model.state.membership import initial_cluster_flag
 from etcdtui.model.text import plural, sanitize
-from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.operation import Operation, is_for_review
+from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.commands.shell import SAFELY, shown
 from etcdtui.providers.ssh.host.detect.detection import DetectedService

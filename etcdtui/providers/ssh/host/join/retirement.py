@@ -12,7 +12,8 @@ from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.host import RETIRED
 from etcdtui.providers.ssh.host.join.new_host_install import full_path
 from etcdtui.providers.ssh.host.service.managers import manager_type
-from etcdtui.providers.ssh.host.settings.sources import SettingsSource, owner
+from etcdtui.providers.ssh.host.settings.source import SettingsSource
+from etcdtui.providers.ssh.host.settings.sources import owner
 
 # The files are all that could have defined etcd, and some never existed.
 _IS_GONE = Script(

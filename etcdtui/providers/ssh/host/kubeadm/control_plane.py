@@ -10,12 +10,11 @@ from urllib.parse import urljoin, urlsplit
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.etcd.log_formats import container_lines
-from etcdtui.model.bootstrap.plan import CLIENT_PORT
 from etcdtui.model.distributions import Distribution
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.config_file import load
 from etcdtui.model.settings.urls import bracketed
-from etcdtui.model.state.advertised import is_loopback, parse_ip
+from etcdtui.model.state.advertised import CLIENT_PORT, is_loopback, parse_ip
 from etcdtui.model.state.client_access import ApiClient
 from etcdtui.model.state.dependents import Dependent, Readiness
 from etcdtui.model.text import sanitize

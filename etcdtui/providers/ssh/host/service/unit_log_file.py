@@ -7,7 +7,7 @@ from itertools import takewhile
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError
-from etcdtui.model.settings.effective import split_urls
+from etcdtui.model.settings.urls import split_urls
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.host.detect.unit import shown_commands
 from etcdtui.providers.ssh.host.host import Host

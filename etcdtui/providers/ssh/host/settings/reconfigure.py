@@ -22,7 +22,7 @@ from etcdtui.providers.ssh.host.service.managers import manager_of, manager_type
 from etcdtui.providers.ssh.host.settings import sources as settings
 from etcdtui.providers.ssh.host.settings.changes import change_settings
 from etcdtui.providers.ssh.host.settings.pod_probes import describe_moved_probes
-from etcdtui.providers.ssh.host.settings.source import COMMAND_LINE
+from etcdtui.providers.ssh.host.settings.source import COMMAND_LINE, SettingsSource
 from etcdtui.suggestions import KUBEADM_ADMIN
 
 _MANAGED = re.compile(r"^\s*[#;].*?\b(ansible|puppet|chef|salt(?:stack)?)\b", re.IGNORECASE | re.MULTILINE)
@@ -90,7 +90,7 @@ class Reconfiguration:
         return tuple(dict.fromkeys(line.split()[0] for line in lines if line.strip()))
 
 
-def _edits(host: Host, source: settings.SettingsSource, changes: Changes) -> tuple[FileEdit, ...]:
+def _edits(host: Host, source: SettingsSource, changes: Changes) -> tuple[FileEdit, ...]:
     _require_editable(host, source)
     edits = []
     if source.config_file:
@@ -105,7 +105,7 @@ def _edits(host: Host, source: settings.SettingsSource, changes: Changes) -> tup
     return tuple(edit for edit in edits if edit.before != edit.after)
 
 
-def _require_editable(host: Host, source: settings.SettingsSource) -> None:
+def _require_editable(host: Host, source: SettingsSource) -> None:
     """Raise CannotPlan if another tool has the settings, and say where the change belongs."""
     service = host.etcd
     reason, hint = service.refusal(HostAction.CONFIGURE)

@@ -9,7 +9,7 @@ from etcdtui.providers.ssh.host.detect.probe import ProbeResult
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.service.managers import manager_of, manager_type
-from etcdtui.providers.ssh.host.settings.source import SettingsSource as SettingsSource
+from etcdtui.providers.ssh.host.settings.source import SettingsSource
 from etcdtui.providers.ssh.host.shared_reads import full_probe
 
 
