@@ -1,8 +1,8 @@
 """An example of each script that a function puts together, by the qualified name of that function."""
 
-from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.statefulset.bitnami.join_command import _joining
 from etcdtui.providers.offline import archive
+from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.providers.script import Script
 from etcdtui.providers.ssh.connection.commands import shell
 from etcdtui.providers.ssh.host.join import installer

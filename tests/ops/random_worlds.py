@@ -22,7 +22,7 @@ from etcdtui.model.cluster import (
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.ops.arguments.base import Args
 from etcdtui.ops.engine.plan import Step
-from etcdtui.providers.capabilities import NewNode
+from etcdtui.providers.parts.nodes import NewNode
 from tests.ops.worlds import CLUSTER, NOW, ManagingProvider, shown
 
 ENDS = (RunState.STOPPED, RunState.FAILED, RunState.FROZEN)

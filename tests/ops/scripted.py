@@ -29,8 +29,8 @@ from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.running import gate, polls
 from etcdtui.ops.engine.safety import closing
-from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.parts.nodes import NewNode
 from tests.ops.random_worlds import GrowingProvider, Seat, World
 from tests.ops.stored_args import step_args
 

@@ -13,11 +13,11 @@ from etcdtui.model.state.quorum import quorum_of
 from etcdtui.ops.engine import resume
 from etcdtui.ops.engine.action import Request, Scope
 from etcdtui.ops.engine.plan import Plan
-from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.store import StepState, StepStatus, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.safety.identity import identity_answers
 from etcdtui.ops.registry import ACTIONS
+from etcdtui.providers import process_identity
 from tests.ops.random_worlds import GrowingProvider, World, disturb, draw
 from tests.ops.reviews import evaluate
 
@@ -25,7 +25,7 @@ CHUNKS, EACH, QUICK = 20, 5_000, 1
 """Only the first chunk runs in `make test`."""
 BY_ID = {action.id: action for action in ACTIONS}
 PROVIDER = GrowingProvider()
-OWNER = store.current()
+OWNER = process_identity.current()
 KINDS = (
     *("scale",) * 5, *("remove-member",) * 4, *("replace-member",) * 3, *("add-member",) * 2,
     *("promote",) * 2, "update-peer-urls", "restart-node", "stop-node", "kill-node", "rolling-restart",

@@ -7,7 +7,7 @@ import pytest
 
 from etcdtui.errors import CertificateRefused
 from etcdtui.model.cluster import RunState
-from etcdtui.model.findings import api_servers, startup
+from etcdtui.model.findings import api_servers, startup, startup_errors
 from etcdtui.model.findings.base import critical, observed, warning
 from etcdtui.model.findings.causes.network import shapes
 from etcdtui.model.findings.causes.odd_one import DEFAULT_MEMBER_ID, sides
@@ -262,7 +262,7 @@ def test_expired_certificate_in_a_handshake_is_recognized_by_the_error_of_the_tl
 def test_fix_of_a_stopped_member_ends_with_the_command_that_starts_it():
     case = incident(RunState.FAILED)
     error = "listen tcp: bind: address already in use"
-    (finding,) = startup.explain(case.state, case.rows[2], startup.recognize(error), error)
+    (finding,) = startup.explain(case.state, case.rows[2], startup_errors.recognize(error), error)
     assert manual_of(finding) == "stop that process (`ss -ltnp` shows it), then start the member"
     first = problems(replace(case, findings=[finding]))[0]
     assert manual_of(first, ["p"]) == "stop that process (`ss -ltnp` shows it); then run `etcdtui start n3 p`"
@@ -278,7 +278,7 @@ def test_port_in_use_is_not_blamed_on_a_usual_url_in_a_file_that_was_saved():
         )
         for own in case.members
     }
-    findings = list(startup.explain(case.state, case.rows[2], startup.recognize(error), error))
+    findings = list(startup.explain(case.state, case.rows[2], startup_errors.recognize(error), error))
     case = replace(case, findings=findings, facts=replace(case.facts, settings=settings))
     assert problems(case)[0].code == Code.PORT_IN_USE
 

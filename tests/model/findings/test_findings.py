@@ -15,7 +15,7 @@ from etcdtui.model.cluster import (
 from etcdtui.model.distributions import Distribution, Server
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.rules import cause_of
-from etcdtui.model.findings.startup import recognize
+from etcdtui.model.findings.startup_errors import recognize
 from etcdtui.model.health import Finding
 from etcdtui.model.state.events import Severity
 from etcdtui.model.state.topology import join_rows

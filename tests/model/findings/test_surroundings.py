@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from etcdtui.model.cluster import RunState
-from etcdtui.model.findings import startup
+from etcdtui.model.findings import startup, startup_errors
 from etcdtui.model.findings.base import warning
 from etcdtui.model.findings.causes import explain
 from etcdtui.model.findings.causes.certainty import with_certainty
@@ -54,7 +54,7 @@ def diagnosed(output="", run_state=FAILED, error="", access=None, readings=None,
     )
     if "proxy" in f"{output} {access}".lower():
         case = with_remote_peers(case)
-    if failure := startup.recognize(error):
+    if failure := startup_errors.recognize(error):
         case.findings.extend(startup.explain(case.state, case.rows[2], failure, error))
     return problems(case)
 

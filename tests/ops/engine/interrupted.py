@@ -4,14 +4,14 @@ from dataclasses import replace
 from typing import Any
 
 from etcdtui.ops.engine.plan import Plan, Step
-from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.store import StepState, StepStatus, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan
+from etcdtui.providers import process_identity
 from tests.model.state.states import seen
 from tests.ops.stored_args import step_args
 from tests.ops.worlds import CLUSTER
 
-ENDED = replace(store.current(), started="0")
+ENDED = replace(process_identity.current(), started="0")
 MARKS = {"-": "pending", "r": "begun", "d": "done", "f": "failed"}
 
 

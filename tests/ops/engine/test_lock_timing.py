@@ -22,8 +22,8 @@ from etcdtui.ops.engine.lock import (
     holder_of,
 )
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.audit import who
+from etcdtui.providers import process_identity
 from etcdtui.providers.process_identity import _start_time
 from tests.ops.actions.rolling.planning import lost
 from tests.ops.engine.timing import HERE, KEY, LOCK, planned, taken
@@ -154,7 +154,7 @@ def test_lock_is_checked_and_renewed_only_as_often_as_needed(cluster: Cluster) -
     cluster.on("node.stop", lambda: owner.append(LockOwner.decode(cluster.keys[KEY].value)))
     assert run(planned(cluster), cluster, lock=LOCK).outcome is DONE
     assert (cluster.count("get"), cluster.count("lease_keep_alive")) == (1, 0)
-    assert (owner[0].who, owner[0].owner, owner[0].plan) == (who()["user"], store.current(), "p1")
+    assert (owner[0].who, owner[0].owner, owner[0].plan) == (who()["user"], process_identity.current(), "p1")
     cluster.on("node.stop", lambda: cluster.wait(1.5))
     assert run(planned(cluster), cluster, lock=LOCK).outcome is DONE
     assert cluster.count("get") == 3
@@ -245,7 +245,7 @@ def test_lock_cannot_be_written_during_a_nospace_alarm(cluster: Cluster) -> None
             False,
             r"ops@bastion has locked the cluster: restart n3, since .* \(lease expires in 15 s unless",
         ),
-        (lambda c: taken(c, store.current()), True, "taking over a stale lock"),
+        (lambda c: taken(c, process_identity.current()), True, "taking over a stale lock"),
         (lambda c: taken(c, replace(HERE, pid=1, started="earlier")), True, "taking over a stale lock"),
         (lambda c: c.fail("get", ELECTION, times=5), True, "no other console"),
         (lambda c: c.fail("get", DENIED), True, "other consoles can make changes .*: permission denied"),

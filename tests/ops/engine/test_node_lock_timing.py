@@ -9,14 +9,14 @@ import pytest
 
 from etcdtui.config.profiles import ChangeLock
 from etcdtui.errors import DeadlineExceeded, NodeError, NodesLocked
+from etcdtui.ops.arguments.base import Lock
 from etcdtui.ops.arguments.cluster import Wait
 from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.consent import Consent
-from etcdtui.ops.engine.executors import Lock
 from etcdtui.ops.engine.lock import UNPROTECTED, LockOwner, check_lock, find, held
 from etcdtui.ops.engine.plan import Outcome, Step
-from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.audit import AuditLog
+from etcdtui.providers import process_identity
 from tests.ops.engine.timing import planned
 from tests.ops.engine.timing import taken as takes_the_key
 from tests.ops.random_worlds import Seat, World
@@ -28,7 +28,7 @@ from tests.support.fake import ITSELF
 __all__ = ["clock"]
 
 DONE, FAILED, REFUSED = Outcome.DONE, Outcome.FAILED, Outcome.REFUSED
-OTHER = LockOwner("ops@bastion", replace(store.current(), host="bastion"), "p9", "restart n3", 1.0)
+OTHER = LockOwner("ops@bastion", replace(process_identity.current(), host="bastion"), "p9", "restart n3", 1.0)
 LOCK = ChangeLock(ttl=TTL)
 TIMEOUT = DeadlineExceeded("no answer in 1.5 s")
 
@@ -173,7 +173,7 @@ def test_node_lock_is_taken_over_only_with_its_own_waiver(nodes: Nodes) -> None:
     assert (result.outcome, [waiver.check for waiver in result.waived]) == (DONE, ["change-lock"])
 
 
-@pytest.mark.parametrize(("owner", "outcome"), [(store.current(), DONE), (OTHER.owner, REFUSED)])
+@pytest.mark.parametrize(("owner", "outcome"), [(process_identity.current(), DONE), (OTHER.owner, REFUSED)])
 def test_undo_takes_over_only_the_lock_of_its_own_lost_connection(nodes: Nodes, owner, outcome) -> None:
     plan = replace(planned(without_quorum(nodes), "start-node"), origin=OTHER.plan)
     nodes.holder = replace(OTHER, owner=owner).encode().decode()

@@ -8,14 +8,14 @@ from etcdtui.ops.arguments.cluster import Wait
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.lock import LockOwner
 from etcdtui.ops.engine.plan import Plan, Step
-from etcdtui.ops.engine.records import store
 from etcdtui.ops.registry import ACTIONS
+from etcdtui.providers import process_identity
 from etcdtui.providers.parts.orchestration import Orchestration
 from etcdtui.providers.process_identity import ProcessIdentity
 from tests.ops.scripted import TTL, Cluster, Signal
 
 LOCK, KEY = ChangeLock(ttl=TTL), "/etcdtui/lock"
-HERE = store.current()
+HERE = process_identity.current()
 ELSEWHERE = replace(HERE, host="bastion")
 
 

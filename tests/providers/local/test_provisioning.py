@@ -9,10 +9,10 @@ import pytest
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.cluster import RunState
 from etcdtui.providers.base import is_managed
-from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.local.demo import attach_demo, open_demo
 from etcdtui.providers.local.ports import port_of
 from etcdtui.providers.local.provider import LocalProvider
+from etcdtui.providers.parts.nodes import NewNode
 from tests.providers.local.support import QUICK, demo, etcdctl, healthy, left_over, node, wait_healthy
 from tests.support.etcd import change_members
 from tests.support.tools import OLD_TOO, etcd

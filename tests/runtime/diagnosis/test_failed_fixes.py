@@ -8,7 +8,8 @@ import pytest
 from etcdtui.ops.actions.nodes import start_stop  # noqa: F401  # registers the executor
 from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
-from etcdtui.ops.engine.records.store import StoredPlan, current
+from etcdtui.ops.engine.records.store import StoredPlan
+from etcdtui.providers.process_identity import current
 from etcdtui.runtime.diagnosis.failed_fixes import FailedFix, failed_fixes
 from tests.model.findings.states import snapshot
 

@@ -16,7 +16,7 @@ from etcdtui.model.cluster import Alarm, ClusterState, Reading
 from etcdtui.model.monitoring.measures import Measures
 from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.model.state.events import Severity
-from etcdtui.ops.engine.records import store
+from etcdtui.providers import process_identity
 from etcdtui.runtime.diagnosis.sources import SOURCES
 from etcdtui.runtime.fleet import Fleet
 from etcdtui.runtime.monitoring import alert_targets, outbox
@@ -103,12 +103,12 @@ def sent_for(file, *phases):
 def test_recorder_resolves_the_alert_of_a_console_that_has_exited(tmp_path, process, later, sent):
     file = tmp_path / "told"
     watched = Watched()
-    console = replace(store.current(), **process)
+    console = replace(process_identity.current(), **process)
 
     with closing(Alerts(watched, keeping(file))):
         watched.read(HEALTHY, 3)
         with pytest.MonkeyPatch.context() as patch:
-            patch.setattr(store, "current", lambda: console)
+            patch.setattr(process_identity, "current", lambda: console)
             assert sent_for(file, (FULL, 3)) == ["appeared"]
         watched.read(later, 30)
 

@@ -10,7 +10,7 @@ import pytest
 
 from etcdtui import paths
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.ops.engine.records import store
+from etcdtui.providers import process_identity
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.monitoring import backoff, defrag_schedule
 from etcdtui.runtime.monitoring.defrag_schedule import DefragRun, DefragSchedule
@@ -47,9 +47,9 @@ def test_lasting_failure_pages_and_resolves_once(tmp_path):
     ("process", "sent"), [({"started": "earlier"}, 2), ({}, 1)], ids=["exited", "running"]
 )
 def test_only_the_alert_of_an_exited_recorder_is_resolved(tmp_path, process, sent):
-    other = replace(store.current(), **process)
+    other = replace(process_identity.current(), **process)
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(store, "current", lambda: other)
+        patch.setattr(process_identity, "current", lambda: other)
         play(tmp_path / "told", "disk full")
 
     play(tmp_path / "told", "")

@@ -13,11 +13,11 @@ from etcdtui.model.state.quorum import is_healthy_voter
 from etcdtui.ops.actions.maintenance import actions
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Plan
-from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.store import StepState, StepStatus, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan, finish_plan
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.shared.maintenance.executors import still_compacts
+from etcdtui.providers import process_identity
 from tests.model.build import snapshot, up
 from tests.ops.reviews import evaluate
 from tests.ops.stored_args import check_args
@@ -89,7 +89,7 @@ def test_interrupted_defrag_step_is_repeated_on_resume() -> None:
     verify = plan.steps[0].verify
     assert verify is not None and run_check(verify, shot).done
     states = (StepState(StepStatus.RUNNING), *[StepState()] * (len(plan.steps) - 1))
-    left = InterruptedPlan(StoredPlan(plan, states, "lab", "paper", store.current(), {}, ""), "")
+    left = InterruptedPlan(StoredPlan(plan, states, "lab", "paper", process_identity.current(), {}, ""), "")
     assert [s.verb for s in finish_plan(left, shot, "q").steps] == [s.verb for s in plan.steps]
 
 

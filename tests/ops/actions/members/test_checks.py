@@ -12,7 +12,8 @@ from etcdtui.ops.actions.members.checks import MAX_NODE_RESTARTS, RESTART_GRACE,
 from etcdtui.ops.arguments.base import CheckArgs
 from etcdtui.ops.arguments.members import OfMember
 from etcdtui.ops.engine.verifications import run_check
-from etcdtui.providers.capabilities import is_managed, lifecycle_of
+from etcdtui.providers.base import is_managed
+from etcdtui.providers.capabilities import lifecycle_of
 from tests.model.state.states import at, seen, since
 from tests.ops.actions.members.planning import follows, with_node
 from tests.ops.random_worlds import peer

@@ -15,13 +15,13 @@ from etcdtui.ops.engine import resume
 from etcdtui.ops.engine.action import Request, prompts
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.plan import Plan, Step, bind_member
-from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.store import StepState, StepStatus, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.verifications import VERIFICATIONS, run_check
+from etcdtui.providers import process_identity
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.parts.hosts import HostAccess
+from etcdtui.providers.parts.nodes import NewNode
 from tests.ops.actions.members.planning import BY_ID, JOIN, make, said, verbs, world
 from tests.ops.actions.nodes.planning import Bare
 from tests.ops.random_worlds import GrowingProvider, Seat, World, client, peer
@@ -119,7 +119,7 @@ def added(plan: Plan, member: int) -> Plan:
 def test_undo_runs_a_shared_undo_step_only_once() -> None:
     plan = added(make("add-member", world(3)), 4)
     states = (*[StepState(StepStatus.DONE)] * 6, StepState(StepStatus.RUNNING), StepState())
-    left = InterruptedPlan(StoredPlan(plan, states, "lab", "paper", store.current(), {}, ""), "")
+    left = InterruptedPlan(StoredPlan(plan, states, "lab", "paper", process_identity.current(), {}, ""), "")
     back = resume.undo_plan(left, world(4), "p2")
     assert verbs(back) == ["member.remove n51", "node.retire n51"]
 
@@ -129,7 +129,9 @@ def test_impossible_undo_suggests_the_next_command() -> None:
     assert [step.verb for step in plan.steps[:2]] == ["wait", "member.add"]
     for begun in (StepStatus.PENDING, StepStatus.RUNNING):
         states = (StepState(begun), *[StepState()] * (len(plan.steps) - 1))
-        left = InterruptedPlan(StoredPlan(plan, states, "lab", "paper", store.current(), {}, ""), "")
+        left = InterruptedPlan(
+            StoredPlan(plan, states, "lab", "paper", process_identity.current(), {}, ""), ""
+        )
         with pytest.raises(UsageError, match="nothing was changed yet") as caught:
             resume.undo_plan(left, world(3), "p2")
         assert caught.value.advice == "finish it with `etcdtui resume p1`, or dismiss it: `etcdtui forget p1`"
@@ -139,7 +141,7 @@ def test_impossible_undo_suggests_the_next_command() -> None:
         StepState(StepStatus.RUNNING),
         *[StepState()] * (len(gone.steps) - 2),
     )
-    left = InterruptedPlan(StoredPlan(gone, states, "lab", "paper", store.current(), {}, ""), "")
+    left = InterruptedPlan(StoredPlan(gone, states, "lab", "paper", process_identity.current(), {}, ""), "")
     with pytest.raises(UsageError, match=r"nothing of 'remove n3' can be undone") as caught:
         resume.undo_plan(left, world(3), "p2")
     assert caught.value.advice == "finish it with `etcdtui resume p1`, or dismiss it: `etcdtui forget p1`"
@@ -155,7 +157,9 @@ def test_repeated_steps_are_undone_in_reverse_order_of_their_first_run() -> None
     )
     plan = replace(make("add-member", world(3)), steps=(one, two, three))
     states = (StepState(StepStatus.DONE), StepState(StepStatus.FAILED), StepState())
-    entry = StoredPlan(plan, states, "lab", "paper", store.current(), {}, "", before=(one, two, three))
+    entry = StoredPlan(
+        plan, states, "lab", "paper", process_identity.current(), {}, "", before=(one, two, three)
+    )
     back = resume.undo_plan(InterruptedPlan(entry, ""), world(3), "p2")
     assert [s.args.piece for s in back.steps] == ["undo start", "undo files", "undo places"]
 
@@ -163,7 +167,7 @@ def test_repeated_steps_are_undone_in_reverse_order_of_their_first_run() -> None
 def test_resume_continues_after_a_completed_removal() -> None:
     plan = make("remove-member", world(3), "n3")
     states = (StepState(StepStatus.DONE), StepState(StepStatus.RUNNING), *[StepState()] * 2)
-    left = InterruptedPlan(StoredPlan(plan, states, "lab", "paper", store.current(), {}, ""), "")
+    left = InterruptedPlan(StoredPlan(plan, states, "lab", "paper", process_identity.current(), {}, ""), "")
     rest = resume.finish_plan(left, world(2), "p2")
     assert [s.verb for s in rest.steps] == ["wait", "node.stop", "node.retire"]
     assert rest.member_ids == ()
@@ -175,7 +179,7 @@ def test_resume_continues_after_a_completed_removal() -> None:
 def test_resume_restarts_a_node_that_has_exited() -> None:
     plan = added(make("add-member", world(3)), 9)
     states = (*[StepState(StepStatus.DONE)] * 4, StepState(StepStatus.FAILED), *[StepState()] * 3)
-    left = InterruptedPlan(StoredPlan(plan, states, "lab", "paper", store.current(), {}, ""), "")
+    left = InterruptedPlan(StoredPlan(plan, states, "lab", "paper", process_identity.current(), {}, ""), "")
     seats = [*(Seat(n, n) for n in (1, 2, 3)), Seat(9, 51, True, True, False, "silent", RunState.FAILED)]
     rest = resume.finish_plan(left, World(seats, "3.5.1", 1).state(), "p2")
     assert [s.verb for s in rest.steps] == ["node.start", "wait", "member.promote", "wait", COMPARE]

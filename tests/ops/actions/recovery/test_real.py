@@ -20,9 +20,9 @@ from etcdtui.model.wire import encode
 from etcdtui.ops.arguments.recovery import REVISION_BUMP, ForceNewCluster, RestoreNode
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.plan import Outcome, Plan, all_args
-from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.local.provider import LocalProvider
 from etcdtui.providers.offline import sole_member
+from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import Command
 from tests.ops.actions.recovery.stores import NAME, saved, value

@@ -7,8 +7,8 @@ from etcdtui.errors import NodeError
 from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.settings.setting import Setting
 from etcdtui.ops.engine.plan import Plan
-from etcdtui.providers.capabilities import Release
 from etcdtui.providers.parts.hosts import HostAccess
+from etcdtui.providers.parts.nodes import Release
 from tests.ops.worlds import ManagingProvider, shown, simple, stubs
 
 

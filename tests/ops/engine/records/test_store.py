@@ -19,9 +19,9 @@ from etcdtui.ops.arguments.nodes import StopNode
 from etcdtui.ops.arguments.rolling import HealthyAgain
 from etcdtui.ops.engine.plan import Mode, Plan, Step, bind_member
 from etcdtui.ops.engine.plan_migration import interrupted_plan
-from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.store import MAX_FINISHED, PlanStore, read_file
 from etcdtui.ops.registry import find_action
+from etcdtui.providers import process_identity
 
 
 def test_plans_can_be_retired_concurrently(tmp_path: Path) -> None:
@@ -79,7 +79,7 @@ def test_only_older_formats_take_the_mode_from_the_title(number, title, origin, 
 @pytest.mark.parametrize("hidepid", [1, 2])
 def test_process_hidden_by_hidepid_is_not_considered_dead(hidepid: int) -> None:
     """Hardened jump hosts use hidepid. Another account's lock must not be taken over there."""
-    root = store.current().to_json()
+    root = process_identity.current().to_json()
     gone = {**root, "pid": 2**22 - 1}
     script = f"""
 import json

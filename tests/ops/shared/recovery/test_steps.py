@@ -26,7 +26,7 @@ from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.recovery import steps
 from etcdtui.ops.shared.recovery.authentication import authentication_notes
 from etcdtui.ops.shared.recovery.v2_keys import V2Transfer
-from etcdtui.providers.capabilities import is_managed
+from etcdtui.providers.base import is_managed
 from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.providers.offline.sole_member import SoleMember
 from etcdtui.providers.operation import Operation

@@ -12,13 +12,13 @@ from pathlib import Path
 
 import psutil
 import pytest
+from paramiko.ssh_exception import ChannelException
 
 from etcdtui.cli import session
 from etcdtui.cli.commands import status
 from etcdtui.config.remote import SshHost
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.exit_codes import REFUSED
-from etcdtui.providers.ssh.connection.connection import ChannelException
 from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.providers.ssh.provider import SshProvider
 from tests.cli.command import Cli

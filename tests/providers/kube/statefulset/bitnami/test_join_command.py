@@ -5,9 +5,9 @@ import subprocess
 
 import pytest
 
-from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.statefulset.bitnami.join_command import bypass_blocked_reason, join_command
 from etcdtui.providers.kube.statefulset.observe.resources import without_join_command
+from etcdtui.providers.parts.nodes import NewNode
 
 RUN = "/opt/bitnami/scripts/etcd/run.sh"
 NODE = NewNode("db-1", "http://db-1:2380", "http://db-1:2379")

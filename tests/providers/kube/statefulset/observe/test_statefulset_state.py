@@ -9,7 +9,6 @@ import yaml
 from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import NodeError, NotOffered, ProviderError
 from etcdtui.model.cluster import ClusterState, RunState
-from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.providers.kube.statefulset.observe.resources import selector_text
 from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet, read_set
@@ -17,6 +16,7 @@ from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState
 from etcdtui.providers.kube.statefulset.ownership.owners import autoscaler_of
 from etcdtui.providers.kube.statefulset.pods.budgets import min_pods_kept_by
 from etcdtui.providers.kube.statefulset.pods.scaling import changed_file
+from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.suggestions import CURRENT_CONTEXT
 from tests.ops.worlds import simple
 from tests.providers.kube.drift import drift

@@ -7,9 +7,9 @@ import pytest
 from etcdtui.errors import NodeError, OptionNeeded
 from etcdtui.model.settings.effective import resolve
 from etcdtui.model.settings.setting import Setting
-from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.certs.layout import PublicFile, TlsLayout
 from etcdtui.providers.certs.parse import describe, load, public_key_of
+from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.providers.settings.node_config import NodeConfig, TlsFile
 from etcdtui.providers.ssh.host.join import new_host_certs
 from etcdtui.providers.ssh.host.join.new_host_files import adapt_path

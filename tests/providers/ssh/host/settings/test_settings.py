@@ -25,7 +25,7 @@ from etcdtui.providers.ssh.host.settings.addresses import (
 )
 from etcdtui.providers.ssh.host.settings.changes import changed
 from etcdtui.providers.ssh.host.settings.file_edits import changed_environment, changed_manifest, exec_start
-from etcdtui.providers.ssh.host.settings.sources import SettingsSource
+from etcdtui.providers.ssh.host.settings.source import SettingsSource
 
 JOIN = {"initial-cluster": "a=http://10.0.0.1:2380", "initial-cluster-state": "existing"}
 ENV = '# ours\nETCD_NAME="a"\nETCD_INITIAL_CLUSTER="x=y"\nOTHER=1\n'
