@@ -142,7 +142,7 @@ def _review_action(session, line) -> Review:
         claims_no_loss=all(note.kind is not NoteKind.WARNING for note in loss),
         promises_no_loss=promises_no_loss(plan, verdicts, state),
         loss="; ".join(note.text for note in loss),
-        outage_waivers=tuple({refusal.check.name for refusal in refusals if is_only_outage}),
+        outage_waivers=tuple({refusal.check for refusal in refusals if is_only_outage}),
     )
 
 

@@ -168,10 +168,11 @@ def test_saved_plan_runs_and_a_tampered_file_is_refused(demo: Cli, tmp_path: Pat
     steps = json.loads(file.read_text())["plan"]["steps"]
     assert "cluster ID mismatch" in changed(cluster_id=7)
     # The plan is rebuilt from the action and its options, and the file's steps must match it.
-    harmless = {"verb": "store.compact", "guards": []}
+    harmless = {"verb": "store.compact", "args": {"revision": 1, "physical": False}, "guards": []}
     assert "the steps have changed since the plan was saved: stop n1, start n1" in changed(
         steps=[steps[0] | harmless, steps[1]]
     )
+    assert "damaged: the arguments of store.compact" in changed(steps=[steps[0] | {"verb": "store.compact"}])
     assert "the steps have changed since the plan was saved: kill -9 n1" in changed(action="kill-node")
     file.chmod(0o620)
     assert "others may write it" in one_line(demo("run", str(file), "demo", "--yes"))

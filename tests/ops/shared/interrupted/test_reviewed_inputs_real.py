@@ -62,6 +62,7 @@ def test_plan_that_is_made_again_has_the_reviewed_snapshot(scene):
     # Earlier releases stored the path as typed.
     record = Path(scene.root, f"plans/{scene.plan.id}.json")
     stored = json.loads(record.read_text())
+    stored["format"] = 5
     stored["plan"]["options"] = {"snapshot": "snapshot.db"}
     record.write_text(json.dumps(stored))
 
