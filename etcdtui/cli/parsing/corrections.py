@@ -1,8 +1,6 @@
 """Finds the command line that was meant. It is only shown, because a guess must not change a cluster."""
 
 import argparse
-import contextlib
-import io
 import os
 import shlex
 from collections.abc import Collection, Iterator, Sequence
@@ -170,10 +168,8 @@ def _candidates(name: str, rest: list[str], names: Collection[str]) -> Iterator[
 def _parse(words: Sequence[str]) -> argparse.Namespace | None:
     as_etcdctl = Output.as_etcdctl
     try:
-        # The notices about renamed flags have been printed already.
-        with contextlib.redirect_stderr(io.StringIO()):
-            parsed: argparse.Namespace = build_parser(words[0]).parse_args(words)
-            return parsed
+        parsed: argparse.Namespace = build_parser(words[0]).parse_args(words)
+        return parsed
     except EtcdtuiError:
         return None
     finally:
