@@ -34,7 +34,7 @@ class SaveClaim:
     """The exclusive right to save a snapshot of one cluster to one storage.
 
     Attributes:
-        holder: the host that held the claim when it was last refused, sanitized; empty if unknown.
+        holder: the host that held the claim when it was last refused; untrusted text, sanitized.
         ttl: seconds without a heartbeat after which a claim expires.
     """
 
@@ -100,7 +100,8 @@ class SaveClaim:
         try:
             owner = ProcessIdentity.from_json(read_json(content)["owner"])
         except ValueError, KeyError, TypeError, AttributeError:
-            self.holder = ""
+            # A claim in plain text starts with the host name.
+            self.holder = sanitize(content.decode(errors="replace").partition(" ")[0], 60)
         else:
             self.holder = sanitize(owner.host, 60)
             if owner.is_here and not owner.alive:
