@@ -50,7 +50,8 @@ def put(api, values):
 def test_quorum_is_followed_through_the_steps(size, down, steps, interrupts):
     pairs = (word.split(":") for word in steps.split())
     plan = [
-        Step(step_args(verb, node=f"n{n}", restart="rolling", learner=False), "", "") for verb, n in pairs
+        Step(step_args(verb, node=f"n{n}", member=int(n), restart="rolling", learner=False), "", "")
+        for verb, n in pairs
     ]
     assert interrupts_quorum(plan, simple(size, down)) is interrupts
 
