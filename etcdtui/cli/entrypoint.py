@@ -200,8 +200,7 @@ def _with_right_line(error: EtcdtuiError, args: Sequence[str]) -> EtcdtuiError:
 def _report_exit(args: Sequence[str], code: int, text: str, steps: Sequence[str] = ()) -> int:
     """Report the reason for an early exit as text or JSON, and return the exit code."""
     if Output.as_etcdctl:
-        with suppress(OSError, ValueError):
-            print("Error:", sanitize(text), file=sys.stderr, flush=True)
+        print_error(text, label="Error")
         return code
 
     shown = with_short_name(text, Output.cluster or "") if Output.shortens_cluster else text

@@ -114,9 +114,9 @@ def progress_line() -> Iterator[Callable[[str], None]]:
         is_shown = False
 
 
-def print_error(text: str) -> None:
+def print_error(text: str, label: str = "etcdtui") -> None:
     """Print a line to stderr; ignore a closed stream."""
-    line = f"etcdtui: {sanitize(text)}"
+    line = f"{label}: {sanitize(text)}"
     with contextlib.suppress(OSError, ValueError):  # only a terminal has a size
         line = soft_wrapped(line, os.get_terminal_size(sys.stderr.fileno()).columns)
     with suppress(OSError, ValueError):

@@ -506,6 +506,11 @@ SHELLS = ("bash", "zsh", "fish")
 
 def _manual(commands: Subparsers) -> None:
     completion = add_command(commands, "completion", "print the completion script for a shell")
+    completion.description = (
+        "Print the completion script for a shell. For bash, save it as"
+        " ~/.local/share/bash-completion/completions/etcdtui, for zsh as _etcdtui in a folder of $fpath, and"
+        " for fish as ~/.config/fish/completions/etcdtui.fish."
+    )
     completion.examples = ("completion bash",)
     completion.add_argument("shell", choices=SHELLS, metavar="SHELL", help="one of " + ", ".join(SHELLS))
     add_command(commands, "man", "print the manual page, for `man -l -`").examples = ("man | man -l -",)
