@@ -24,7 +24,7 @@ SIZE = (80, 24)
 HEALTHY = "3 of 3 voters healthy"
 OUTAGE_PROMPT = r"To confirm the outage, type the cluster name \(prod\):"
 _EXIT = re.compile(r"\[exit (\d+)\]$")
-_ERROR = re.compile(r"etcdtui: .*")
+_ERROR = re.compile(r"(?:etcdtui|Error): .*")
 
 
 def _without_padding(error):
