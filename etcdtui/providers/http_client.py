@@ -51,7 +51,8 @@ def send(
         if login is None and (parts.username or parts.password):
             # requests would encode them as Latin-1, and ignore a token without a password.
             login = unquote_to_bytes(parts.username or ""), unquote_to_bytes(parts.password or "")
-        request = requests.Request(method, url, data=form, json=json, auth=login).prepare()
+        auth = None if login is None else requests.auth.HTTPBasicAuth(*login)
+        request = requests.Request(method, url, data=form, json=json, auth=auth).prepare()
 
         proxy = getproxies().get(parts.scheme)
         is_direct = not proxy or proxy_bypass(parts.netloc.rpartition("@")[2])

@@ -10,8 +10,6 @@ from pathlib import Path, PurePosixPath
 from typing import Any, NamedTuple, Protocol
 from urllib.parse import urlsplit
 
-from paramiko.ssh_exception import ChannelException
-
 from etcdtui.config.remote import HostTls, SshProfile
 from etcdtui.errors import (
     CertificateRefused,
@@ -37,7 +35,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.endpoints import is_tls, target
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.commands.shell import SAFELY
-from etcdtui.providers.ssh.connection.connection import describe_channel_error
+from etcdtui.providers.ssh.connection.connection import ChannelException, describe_channel_error
 from etcdtui.providers.ssh.connection.tunnel import Tunnel
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost, host_tls_hint, with_address
 

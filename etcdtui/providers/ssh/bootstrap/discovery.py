@@ -9,8 +9,6 @@ from contextlib import closing, contextmanager
 from typing import Protocol
 from urllib.parse import urlsplit
 
-from paramiko.ssh_exception import ChannelException
-
 from etcdtui.errors import ConnectionLost, EtcdError, NodeError, ProviderError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.values import prefix_range
@@ -19,6 +17,7 @@ from etcdtui.model.settings import etcd_config
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.commands.shell import checked
+from etcdtui.providers.ssh.connection.connection import ChannelException
 from etcdtui.providers.ssh.host.host import Host
 
 SRV = 33

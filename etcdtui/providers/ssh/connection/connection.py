@@ -14,7 +14,8 @@ from pathlib import Path
 from typing import Any
 
 import paramiko
-from paramiko.ssh_exception import ChannelException, IncompatiblePeer, SSHException
+from paramiko.ssh_exception import ChannelException as ChannelException  # only this folder imports paramiko
+from paramiko.ssh_exception import IncompatiblePeer, SSHException
 
 from etcdtui.debug_log import logger, suppress
 from etcdtui.errors import NotYet, ProviderError

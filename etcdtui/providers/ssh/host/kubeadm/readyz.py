@@ -12,11 +12,11 @@ from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
 from cryptography import x509
-from paramiko.ssh_exception import ChannelException
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError
 from etcdtui.etcd.access import ClientTls
+from etcdtui.providers.ssh.connection.connection import ChannelException
 from etcdtui.providers.ssh.host.host import Host
 
 KeyPair = tuple[str, str]
