@@ -9,19 +9,20 @@ from functools import cached_property, partial
 from pathlib import Path
 from typing import Any
 
-from etcdtui.errors import NodeError, NotOffered, NotReadable, ProviderError
+from etcdtui.errors import NodeError, NotOffered, NotReadable, OutcomeUnknown, ProviderError
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
 from etcdtui.model.cluster import RunState
 from etcdtui.model.findings.environment import restorable
 from etcdtui.model.findings.pod_reasons import IMAGE_PULL_ERRORS
 from etcdtui.model.health import Finding
+from etcdtui.model.kubernetes.statefulset import PodState
 from etcdtui.model.notes import StepResult, task
 from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.settings.temporary import Place
 from etcdtui.model.state.membership import member_id
 from etcdtui.model.state.unfinished import OperationRecord
 from etcdtui.model.text import name_list, sanitize, si_bytes
-from etcdtui.model.unknown import Presence, Unknown, attempt
+from etcdtui.model.unknown import Presence, Unknown
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.connection.websocket import execute
 from etcdtui.providers.kube.siblings import concat_unique, on_all_sets
@@ -544,8 +545,22 @@ class DataDir:
             return
 
         path = self.archive_path(node, archive_id) if archive_id else ""
-        with self._reader(node, state) as helper:
-            yield self._files(helper, path)
+        status = pod_state(state.pods[node], state.etcd.container) if node in state.pods else None
+        with contextlib.ExitStack() as stack:
+            helper = stack.enter_context(self._reader(node, state, status))
+
+            def run(argv: Sequence[str]) -> bytes:
+                nonlocal helper
+                try:
+                    return self._output(helper, argv)
+                except ProviderError, OutcomeUnknown:
+                    if helper.pod != node or status is None or status.ready:
+                        raise
+                # In a crash loop, the container can exit during any read, while its status says Running.
+                helper = stack.enter_context(self._pods.beside(node, status.machine))
+                return self._output(helper, argv)
+
+            yield ShellFiles(path or helper.place.data_dir, run, "" if path else helper.place.wal_dir)
 
     def ask_etcdutl(self, node: str) -> VolumeStatus:
         state = self._client.refresh_all()
@@ -571,10 +586,11 @@ class DataDir:
     def save_note(self, node: str, text: str) -> None:
         volume_notes.write_note(self._client, node, text)
 
-    def _reader(self, node: str, state: StatefulSetState) -> contextlib.AbstractContextManager[Helper]:
+    def _reader(
+        self, node: str, state: StatefulSetState, status: PodState | None
+    ) -> contextlib.AbstractContextManager[Helper]:
         """Return a container with a shell that has a node's volume."""
         self._pods.require_shell()
-        status = pod_state(state.pods[node], state.etcd.container) if node in state.pods else None
         is_running = status is not None and status.run_state is RunState.RUNNING
         obstacle = Machines(self._client).obstacle(node, responds=is_running)
         if obstacle is not None and not obstacle.is_latent:
@@ -584,11 +600,7 @@ class DataDir:
             # The steps that move the data use the same pod.
             return contextlib.nullcontext(self._pods.create(node))
         if is_running and not self._client.profile.helper_image:
-            in_place = Helper(node, node, self._pods.place(node), state.etcd.container)
-            # In a crash loop, the status says Running for a while after the container has exited.
-            may_have_exited = status is not None and not status.ready
-            if not may_have_exited or not isinstance(attempt(self._files(in_place).list), Unknown):
-                return contextlib.nullcontext(in_place)
+            return contextlib.nullcontext(Helper(node, node, self._pods.place(node), state.etcd.container))
         if status is not None and status.waiting_reason in IMAGE_PULL_ERRORS:
             raise NodeError(f"{node}: its image cannot be pulled")
         return self._pods.beside(node, status.machine if status else "")
@@ -620,9 +632,10 @@ class DataDir:
     def _files(self, helper: Helper, data_dir: str = "") -> ShellFiles:
         """Return the files of the pod's data, or of a directory with etcd's default layout."""
         wal_dir = "" if data_dir else helper.place.wal_dir
-        return ShellFiles(
-            data_dir or helper.place.data_dir, lambda argv: b"".join(self._pods.stream(helper, argv)), wal_dir
-        )
+        return ShellFiles(data_dir or helper.place.data_dir, partial(self._output, helper), wal_dir)
+
+    def _output(self, helper: Helper, argv: Sequence[str]) -> bytes:
+        return b"".join(self._pods.stream(helper, argv))
 
     def plan_read_database(
         self, node: str, save: Callable[[int, Iterator[bytes]], StepResult | str]
