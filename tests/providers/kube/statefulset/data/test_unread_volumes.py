@@ -1,5 +1,6 @@
 """Decisions after a failure in a helper pod. The pods are mocks, so this proves nothing about Kubernetes."""
 
+import contextlib
 from unittest.mock import MagicMock, Mock
 
 import pytest
@@ -48,3 +49,30 @@ def test_replay_without_a_flush_is_repeated_on_a_new_copy(data):
     data._pods.apply_log = Mock(return_value=False)
     with pytest.raises(NodeError, match="before it had flushed"):
         data._replay(Mock(), StoredData("/data"))
+
+
+@pytest.mark.parametrize(
+    ("is_ready", "exits", "pods"),
+    [
+        (False, False, ["etcd-0", "etcd-0"]),
+        (False, True, ["etcd-0", "etcd-0", "helper"]),
+        (True, True, ["etcd-0", "etcd-0"]),
+    ],
+    ids=["without quorum", "crash loop", "ready"],
+)
+def test_read_continues_in_a_helper_pod_only_after_a_crash(data, monkeypatch, is_ready, exits, pods):
+    monkeypatch.setattr(data_dir, "pod_state", lambda *_: Mock(run_state=RunState.RUNNING, ready=is_ready))
+    monkeypatch.setattr(data_dir.Machines, "obstacle", lambda *_, **__: None)
+    state = data._client.refresh_all.return_value = MagicMock(pods={"etcd-0": {}}, node_names=())
+    state.etcd.pvc_names.return_value = ()
+    data._client.profile.helper_image = ""
+    data._pods.place.return_value = Mock(data_dir="/data", wal_dir="")
+    data._pods.beside.return_value.__enter__.return_value.pod = "helper"
+    data._pods.beside.return_value.__exit__.return_value = False
+    listing = [b"0\n4096 0 /data/member/snap/db\n"]
+    data._pods.stream.side_effect = [listing, NodeError("container not found") if exits else listing, listing]
+
+    expected = pytest.raises(NodeError) if is_ready else contextlib.nullcontext()
+    with expected, data.open_files("etcd-0") as files:
+        assert files.list() == files.list() == {"snap/db": (4096, 0)}
+    assert [call.args[0].pod for call in data._pods.stream.call_args_list] == pods
