@@ -1,4 +1,4 @@
-"""What a running plan reports to the operator."""
+"""The progress reports of a running plan."""
 
 from dataclasses import dataclass
 from enum import StrEnum

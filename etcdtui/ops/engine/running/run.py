@@ -1,4 +1,4 @@
-"""What all phases of a running plan share: its position, its records and its operator."""
+"""The state that all phases of a running plan share: its position, its records and its operator."""
 
 import threading
 from collections.abc import Callable
