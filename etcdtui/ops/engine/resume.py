@@ -37,7 +37,7 @@ from etcdtui.ops.arguments.recovery import (
     ServesAlone,
     UnarchiveData,
 )
-from etcdtui.ops.arguments.rolling import CheckV2Store, RestartWithVersion, SwitchVersion
+from etcdtui.ops.arguments.rolling import CheckV2Store, VersionChange
 from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.action import member_ids
 from etcdtui.ops.engine.effects import has_taken_effect, undo_steps
@@ -431,7 +431,7 @@ def _save_v2_again(interrupted: InterruptedPlan) -> list[Step]:
 def _check_v2_again(interrupted: InterruptedPlan) -> list[Step]:
     """Return the checks for v2 keys on the nodes that still run the old version, and so may have new keys."""
     pending = [step for step, mark in interrupted.open if mark is StepStatus.PENDING]
-    nodes = {step.node for step in pending if isinstance(step.args, (SwitchVersion, RestartWithVersion))}
+    nodes = {step.node for step in pending if isinstance(step.args, VersionChange)}
     done = {step.node: step for step in interrupted.done if isinstance(step.args, CheckV2Store)}
     return [replace(step, guards=()) for node, step in done.items() if node in nodes]
 

@@ -71,9 +71,7 @@ def _expecting(step: Step, expected: Expected) -> Step:
 def _expected(
     plan: Plan, state: ClusterState, settings_of: Callable[[str], _Settings], step: Step
 ) -> Expected:
-    if isinstance(step.args, (SwitchVersion, RestartWithVersion)) and (
-        version := _running_version(step, state)
-    ):
+    if isinstance(step.args, VersionChange) and (version := _running_version(step, state)):
         targets = (*all_args(plan.steps, SwitchVersion), *all_args(plan.steps, RestartWithVersion))
         return Expected(versions=tuple(sorted({version, *(target.version for target in targets)})))
     if _edit(step) is None or isinstance(settings := settings_of(step.node), Unknown):

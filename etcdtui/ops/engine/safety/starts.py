@@ -17,7 +17,7 @@ from etcdtui.ops.arguments.bootstrap import RunBootstrapStep
 from etcdtui.ops.arguments.certs import RestartNeighbor
 from etcdtui.ops.arguments.members import PrepareNode
 from etcdtui.ops.arguments.nodes import StartNode
-from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
+from etcdtui.ops.arguments.rolling import RestartWithVersion, VersionChange
 from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.providers.base import Provider
@@ -66,7 +66,7 @@ def _other_places(reviewed: StartMethod, now: StartMethod) -> Iterator[str]:
 
 
 def _other_binary(reviewed: StartMethod, now: StartMethod, steps: Sequence[Step]) -> Iterator[str]:
-    changes_version = any(isinstance(step.args, (SwitchVersion, RestartWithVersion)) for step in steps)
+    changes_version = any(isinstance(step.args, VersionChange) for step in steps)
     # A binary that was found in the PATH is started again with its full path.
     is_same = reviewed.binary in (now.binary, posixpath.basename(now.binary))
     if not (is_same or changes_version):

@@ -10,7 +10,7 @@ from etcdtui.model.state.host_comeback import BINARY
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.recovery import ArchiveData, CopyData, ForceNewCluster, RestoreNode
-from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
+from etcdtui.ops.arguments.rolling import VersionChange
 from etcdtui.ops.arguments.settings import Reconfigure, Restart
 from etcdtui.ops.engine.plan import Plan, all_args
 from etcdtui.ops.engine.preconditions import Facts
@@ -48,7 +48,7 @@ def chosen_settings(facts: Facts) -> Changes | None:
 
 
 def changes_version(plan: Plan) -> bool:
-    return any(isinstance(step.args, (SwitchVersion, RestartWithVersion)) for step in plan.steps)
+    return any(isinstance(step.args, VersionChange) for step in plan.steps)
 
 
 def is_changed(terms: str, changed: Collection[str], has_other_version: bool) -> bool:

@@ -10,7 +10,7 @@ from etcdtui.model.notes import Note, effect, routine, task, warning
 from etcdtui.model.redaction import without_secrets
 from etcdtui.model.releases.versions import Version, parse_version
 from etcdtui.model.text import name_list, sanitize
-from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
+from etcdtui.ops.arguments.rolling import VersionChange
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.plan import Plan, Step
@@ -137,7 +137,5 @@ def _installations(request: Request, steps: Iterable[Step]) -> dict[str, Install
     # A diagnosis has no reader. It only asks whether the action is possible.
     if access is None or request.reader is None:
         return {}
-    changing = sorted(
-        step.node for step in steps if isinstance(step.args, (SwitchVersion, RestartWithVersion))
-    )
+    changing = sorted(step.node for step in steps if isinstance(step.args, VersionChange))
     return {name: access.installation(name) for name in changing}

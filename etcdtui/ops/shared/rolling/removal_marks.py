@@ -12,7 +12,7 @@ from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.model.waivers import Risk
-from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
+from etcdtui.ops.arguments.rolling import VersionChange
 from etcdtui.ops.engine.answers import Refusal, refusal_of
 from etcdtui.ops.engine.node_data import read_data
 from etcdtui.ops.engine.preconditions import Answers, Facts
@@ -32,7 +32,7 @@ def check_removal_marks(facts: Facts) -> Answers:
     if all_respond and oldest is not None and oldest.minor >= target.minor:
         return
 
-    nodes = [step.node for step in facts.steps if isinstance(step.args, (SwitchVersion, RestartWithVersion))]
+    nodes = [step.node for step in facts.steps if isinstance(step.args, VersionChange)]
     on_disk = {} if facts.provider.inspector.needs_helper_pod else read_data(facts.provider, nodes)
     affected = []
     for node in nodes:
