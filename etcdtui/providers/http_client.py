@@ -74,7 +74,7 @@ def send(
 
 def _adapter(tls: ssl.SSLContext | None) -> requests.adapters.HTTPAdapter:
     class Adapter(requests.adapters.HTTPAdapter):
-        """Trusts the CAs of the context instead of certifi's, which lack those of a company."""
+        """Trusts the context's CAs instead of certifi's bundle, which lacks a company's own CA."""
 
         def cert_verify(self, conn: Any, url: str, verify: Any, cert: Any) -> None:  # noqa: ARG002
             if conn.scheme == "https":
@@ -84,7 +84,7 @@ def _adapter(tls: ssl.SSLContext | None) -> requests.adapters.HTTPAdapter:
 
 
 def _without_url(error: BaseException) -> OSError | ValueError:
-    """Return the socket's or TLS error behind those of requests, whose texts repeat the URL."""
+    """Return the underlying socket or TLS error, because the errors of requests repeat the URL."""
     cause: BaseException | None = error
     while cause is not None:
         if isinstance(cause, OSError) and not isinstance(cause, requests.RequestException):

@@ -1,4 +1,4 @@
-"""Which logins and proxies a request uses, and what its errors show."""
+"""The logins, proxies and error texts of an HTTP request."""
 
 import threading
 from base64 import b64encode

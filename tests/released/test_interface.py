@@ -102,7 +102,7 @@ def test_status_table_keeps_its_column_order() -> None:
     today = [f"[].{column.key}" for column in printed_columns(newer())]
     released = [path for path in read(INTERFACE / "json.json")["status"] if path in today]
     assert len(released) > 15
-    # The recorded order is that of the JSON output. The table prints this newer column last.
+    # The recording has the order of the JSON output. The table prints this newer column last.
     released.sort(key=lambda path: path == "[].percentage_of_quota")
     assert today[: len(released)] == released
 

@@ -87,7 +87,7 @@ def _table() -> Table:
 
 
 def _add_arguments(parser: argparse.ArgumentParser, table: Table, typed: Sequence[str]) -> None:
-    """Add a command's arguments, and those of its subcommands that were typed."""
+    """Add the arguments of a command and of its typed subcommands."""
     for names, text, kind, choices in table["arguments"]:
         if not kind:
             parser.add_argument(*names, help=text, action="store_true")

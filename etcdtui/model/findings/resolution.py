@@ -85,7 +85,7 @@ class Sighting:
 
     @classmethod
     def of_key(cls, key: str) -> Sighting:
-        """Return what the key of an alert tells, for example if the record with its sighting was lost."""
+        """Derive a sighting from an alert's key, for example if the stored sighting was lost."""
         check, _, row = key.rpartition(" ")
         is_only_check = not check or any(rule.name == key for rule in RULES)
         if is_only_check:

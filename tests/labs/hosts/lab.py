@@ -106,7 +106,7 @@ class Lab:
         self.wait_ssh()
 
     def power_on(self, names: Sequence[str]) -> None:
-        """Boot those of the machines that are off, and wait until every sshd responds."""
+        """Boot each of the machines if it is off, and wait until every sshd responds."""
         for name in names:
             self[name].power(True)
         self.wait_ssh(*names)
