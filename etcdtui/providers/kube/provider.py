@@ -602,4 +602,4 @@ class KubeProvider(KubePods):
         )
 
     def dependents(self, node: str) -> tuple[Dependent, ...]:
-        return pod_readiness(self.siblings.of(node).refresh_once(), node)
+        return pod_readiness(self.siblings.of(node).polled_state(), node)

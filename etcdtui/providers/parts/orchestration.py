@@ -165,7 +165,7 @@ class Obstacle(NamedTuple):
 class Machines(Protocol):
     """The machines on which the controller runs the nodes."""
 
-    def obstacle(self, node: str, *, responds: bool) -> Obstacle | None:
+    def obstacle(self, node: str, *, responds: bool, with_volumes: bool = True) -> Obstacle | None:
         """Return a problem with the node's machine, as far as it can be read. May block for some seconds."""
 
     def plan_placement(self, node: str, leaving: Sequence[str]) -> Operation:

@@ -1,7 +1,6 @@
 """Checks the service that a cluster gives its clients: quorum, writes, and each dependent."""
 
 from collections.abc import Iterable, Iterator, Mapping
-from contextlib import nullcontext
 from typing import NamedTuple
 
 from etcdtui.errors import EtcdError, EtcdtuiError, NotPermitted
@@ -20,7 +19,6 @@ from etcdtui.ops.arguments.maintenance import PROBE
 from etcdtui.ops.engine.executors import Context
 from etcdtui.ops.engine.lock import candidates
 from etcdtui.providers.base import Provider
-from etcdtui.providers.moment import is_sharing, one_moment
 from etcdtui.suggestions import Command, is_plain_word
 from etcdtui.tasks import Tasks, parallel
 
@@ -59,13 +57,9 @@ def read_dependents(provider: Provider, nodes: Iterable[str]) -> Dependents:
     def read(node: str) -> tuple[str, tuple[Dependent, ...] | Unknown]:
         return node, attempt(lambda: dependents(node))
 
-    # One read of a StatefulSet answers for all its pods.
-    with nullcontext() if is_sharing() else one_moment():
-        answers = parallel("dependents", read, nodes)
-
     known: list[Dependent] = []
     unread = {}
-    for node, answer in answers:
+    for node, answer in parallel("dependents", read, nodes):
         if isinstance(answer, Unknown):
             unread[node] = answer
         else:

@@ -5,6 +5,7 @@ A pod is force-deleted only after its member was removed, or if the operator has
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
+from functools import partial
 
 from etcdtui.errors import CannotPlan, UsageError
 from etcdtui.model.cluster import ClusterState, Node, RunState
@@ -79,7 +80,8 @@ def with_lost_pods(
             raise UsageError(f"{Option('lost')}: this cluster does not run in a StatefulSet", "omit it")
         return plan
     names = list(dict.fromkeys(name for step in plan.steps for name, _ in _pods_of(step, state)))
-    obstacles = _find_obstacles(provider, state, names, may_probe=may_probe)
+    only_stops = all(isinstance(step.args, StopNode) for step in plan.steps)
+    obstacles = _find_obstacles(provider, state, names, may_probe=may_probe, with_volumes=not only_stops)
     if given:
         plan = _without_machines(plan, provider, state, given, obstacles)
     _require_possible(plan, state, obstacles, has_option=lost is not None)
@@ -113,13 +115,13 @@ def _responds(state: ClusterState, name: str) -> bool:
 
 
 def _find_obstacles(
-    provider: Provider, state: ClusterState, names: list[str], *, may_probe: bool
+    provider: Provider, state: ClusterState, names: list[str], *, may_probe: bool, with_volumes: bool = True
 ) -> dict[str, Obstacle]:
     if not may_probe:
         nodes = (node for node in state.nodes if node.unreachable)
         return {node.name: Obstacle(Stuck.LOST, f"{node.name}: its machine is not Ready") for node in nodes}
-    machines = orchestrated(provider).machines
-    found = parallel("machines", lambda name: machines.obstacle(name, responds=_responds(state, name)), names)
+    find = partial(orchestrated(provider).machines.obstacle, with_volumes=with_volumes)
+    found = parallel("machines", lambda name: find(name, responds=_responds(state, name)), names)
     return {name: obstacle for name, obstacle in zip(names, found, strict=True) if obstacle}
 
 

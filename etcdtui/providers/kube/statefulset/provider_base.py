@@ -29,7 +29,6 @@ from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, n
 from etcdtui.providers.kube.statefulset.ownership.own_changes import OwnChanges
 from etcdtui.providers.kube.statefulset.pods.update_strategy import ON_DELETE, with_on_delete
 from etcdtui.providers.kube.statefulset.selection import AmbiguousTarget
-from etcdtui.providers.moment import read_once
 from etcdtui.providers.operation import is_for_review
 
 POD_TERMINATION_GRACE = 90.0
@@ -37,8 +36,8 @@ POD_TERMINATION_GRACE = 90.0
 HELPER_TIMEOUT = 2 * POD_TERMINATION_GRACE
 """Timeout in seconds for a helper pod's deletion. The kubelet may only finish on its retry a minute later."""
 OBJECT_POLL_INTERVAL = 0.3
-REVERT_CHECK_INTERVAL = 2.0
-"""Seconds between checks that another client has not reverted the change being waited for."""
+STALLED_WATCH_INTERVAL = 1.0
+"""Seconds without an event after which a wait reads the pods anyway."""
 SCALED_AWAY_TTL = 900.0
 """Seconds to keep showing a pod that etcdtui started and another client scaled away."""
 PERMISSION_CACHE_TTL = 30.0
@@ -150,9 +149,9 @@ class KubeProviderBase(LoggedIn):
         self._observe(started_at, state, "")
         return state
 
-    def refresh_once(self) -> StatefulSetState:
-        """Like `refresh`, but the checks of one moment share the read."""
-        return read_once((self, "state"), self.refresh)
+    def polled_state(self) -> StatefulSetState:
+        """Like `state`, but raises ProviderError if the last poll has failed."""
+        return self.refresh() if self._api_error else self.state()
 
     def _observe(self, started_at: float, state: StatefulSetState | None, error: str) -> None:
         """Store the result of a read, unless a read that started later has already succeeded."""
@@ -251,7 +250,7 @@ class KubeProviderBase(LoggedIn):
         self.ordinal_of(node)
         return self.state().etcd.count_with(node)
 
-    def _pod_changes(self, timeout: float) -> Iterator[None]:
+    def pod_changes(self, timeout: float) -> Iterator[None]:
         """Yield now and after each change of a pod. The watch can fail, so also yield at an interval."""
         deadline = time.monotonic() + timeout
         changed = threading.Event()
@@ -259,7 +258,7 @@ class KubeProviderBase(LoggedIn):
         try:
             yield
             while time.monotonic() < deadline:
-                changed.wait(OBJECT_POLL_INTERVAL)
+                changed.wait(STALLED_WATCH_INTERVAL)
                 changed.clear()
                 yield
         finally:
@@ -275,7 +274,7 @@ class KubeProviderBase(LoggedIn):
 
     def wait_until_terminating(self, node: str) -> None:
         """Wait until the deletion of a pod has begun. Raises NodeError."""
-        for _ in self._pod_changes(POD_TERMINATION_GRACE):
+        for _ in self.pod_changes(POD_TERMINATION_GRACE):
             pod = self.reader().pods().get(node)
             if pod is None or "deletionTimestamp" in pod["metadata"]:
                 return
@@ -287,16 +286,12 @@ class KubeProviderBase(LoggedIn):
         Raises NodeError if the StatefulSet is scaled up again or the pod still exists after `timeout`
         seconds.
         """
-        next_check = time.monotonic() + REVERT_CHECK_INTERVAL
-        for _ in self._pod_changes(timeout):
-            gone = node not in self.reader().runnable_pods()
-            if gone or time.monotonic() >= next_check:
-                next_check = time.monotonic() + REVERT_CHECK_INTERVAL
-                if node in (etcd := self.reader().read_set()).wanted:
-                    raise NodeError(
-                        f"{node} was scaled up again: {etcd.set_back()}", "disable that scaling first"
-                    )
-            if gone:
+        for _ in self.pod_changes(timeout):
+            etcd, runnable = self.reader().read_set_and_pods()
+            if node in etcd.wanted:
+                text = f"{node} was scaled up again: {etcd.set_back()}"
+                raise NodeError(text, "disable that scaling first")
+            if node not in runnable:
                 return
         raise NodeError(f"{node}: pod still exists after {timeout:g} s", "check its events")
 
@@ -306,13 +301,13 @@ class KubeProviderBase(LoggedIn):
         Raises NodeError if another client scales it up again.
         """
         names = set(pods)
-        for _ in self._pod_changes(timeout):
-            left = names & self.reader().runnable_pods()
-            if (etcd := self.reader().read_set()).replicas:
+        for _ in self.pod_changes(timeout):
+            etcd, runnable = self.reader().read_set_and_pods()
+            if etcd.replicas:
                 raise NodeError(
                     f"{etcd.name}: {etcd.set_back()} while it was stopped", "disable that scaling first"
                 )
-            if not left:
+            if not names & runnable:
                 return
 
     def template_patch(self, container: Json) -> ApiRequest:
@@ -463,7 +458,9 @@ class KubeProviderBase(LoggedIn):
 
     def _pod_changed(self, pod: str, pod_json: Json | None) -> None:
         """Close the port-forwards to a pod that was replaced or restarted, and run the callbacks."""
-        if pod and self._state is not None:
+        if pod and self._state is not None and self._reader is not None:
+            # The next poll needs the related objects again, and then reads them together with the pods.
+            self._reader.invalidate()
             run = run_of(pod_json, self._state.etcd.container) if pod_json else ""
             if pod_json and pod_json["metadata"].get("deletionTimestamp"):
                 self._deleted_runs[pod] = run

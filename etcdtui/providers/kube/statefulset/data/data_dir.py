@@ -479,8 +479,8 @@ class DataDir:
 
     def inspect_data(self, node: str, *, may_create_pod: bool = True) -> StoredData:
         """Inspect the data on a pod's volume, through a helper pod unless it runs; see `Inspector`."""
+        state = self._client.refresh()
         place = self._pods.place(node)
-        state = self._client.refresh_once()
         pvcs = set(state.etcd.pvc_names(node))
         # The state notices a deleted PVC at once, but a new one may take some seconds.
         are_listed = not isinstance(state.pvcs, Unknown) and pvcs <= state.pvcs.keys()

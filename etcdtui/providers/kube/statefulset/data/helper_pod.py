@@ -43,7 +43,6 @@ from etcdtui.providers.kube.statefulset.provider_base import (
     KubeProviderBase,
 )
 from etcdtui.providers.kube.statefulset.settings.node_config import read_config
-from etcdtui.providers.moment import read_once
 from etcdtui.providers.offline.archive import RestoreTool
 from etcdtui.providers.offline.fence import FENCE, IS_FENCE, operator
 from etcdtui.providers.offline.sole_member import READY, SHUTTING_DOWN
@@ -312,8 +311,7 @@ class HelperPods:
     def place(self, node: str, data: JsonView | None = None) -> DataPlace:
         """Return the location of a node's data. Raises ProviderError."""
         state = with_data_dir(self._client)
-        data = data or read_once((self._client, "StatefulSet"), self._client.statefulset)
-        return place_of(data, state.etcd, state.config, node)
+        return place_of(data or state.statefulset, state.etcd, state.config, node)
 
     def require_shell(self) -> None:
         """Raise NotOffered unless helper pods have a shell, from `helper_image` or from the etcd image.

@@ -180,6 +180,14 @@ class StatefulSetReader:
         pods = self.pods() if is_held(data["spec"]["template"]) else {}
         return self._parse(data, pods, self._related)
 
+    def read_set_and_pods(self) -> tuple[EtcdSet, set[str]]:
+        """Like `read_set`, with the names of the pods that are not held."""
+        with Tasks("") as tasks:
+            listing = tasks.submit("pods", self.pods)
+            data = self._fetch_set()
+        pods = listing.result()
+        return self._parse(data, pods, self._related), {name for name in pods if not is_held(pods[name])}
+
     def _parse(self, data: Json, pods: Json, related: _Related | None) -> EtcdSet:
         etcd = read_set(data, related.scripts if related else None, self.access.kubectl)
         if etcd.held_replicas:
@@ -224,7 +232,8 @@ class StatefulSetReader:
         ending = f"StatefulSet {sanitize(etcd.name)} is being deleted" if etcd.deleted else ""
         data_dir = self.known_data_dir or etcd.known_data_dir
         etcd = replace(_with_config(etcd, extra.config), known_data_dir=data_dir)
-        return replace(extra, etcd=etcd, pods=pods, budgets=budgets, ending=extra.ending or ending)
+        ending = extra.ending or ending
+        return replace(extra, etcd=etcd, pods=pods, budgets=budgets, ending=ending, statefulset=data)
 
     def _current_related(self) -> _Related | None:
         """Read the related objects again if they are due. They count only if they fit the new state."""
@@ -256,10 +265,6 @@ class StatefulSetReader:
         if "items" not in listed:
             raise ProviderError(f"{self.api.where}: did not return a list of pods")
         return _by_name(listed)
-
-    def runnable_pods(self) -> set[str]:
-        """Fetch the names of the pods that are not held. Raises ProviderError."""
-        return {name for name, pod in self.pods().items() if not is_held(pod)}
 
     def invalidate(self) -> None:
         """Make the next `refresh` read everything again, including PVCs, budgets and files."""

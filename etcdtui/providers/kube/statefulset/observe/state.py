@@ -220,6 +220,8 @@ class StatefulSetState:
     """Whether the ConfigMap behind `config` is marked immutable."""
     unread_files: Unknown | None = None
     """Set if a ConfigMap with the pods' settings or scripts could not be read."""
+    statefulset: Json = field(default_factory=dict)
+    """The object from which `etcd` was read."""
 
     @property
     def node_names(self) -> tuple[str, ...]:

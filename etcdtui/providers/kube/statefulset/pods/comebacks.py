@@ -36,21 +36,22 @@ def read_evidence(
     Args:
         may_try: whether to send dry runs, and to run commands in the pods. A diagnosis only reads.
     """
-    state = client.state()
-    names = [name for name in names if name in state.pods]
+    polled = client.state()
+    names = [name for name in names if name in polled.pods]
     if not names:
-        return polled_evidence(state, cluster)
+        return polled_evidence(polled, cluster)
 
-    logged = names if may_try and state.etcd.config_file else []
-    data, pvcs, services, located, *dirs = _at_once(
+    logged = names if may_try and polled.etcd.config_file else []
+    data, answers, pvcs, services, located, *dirs = _at_once(
         client.statefulset,
+        partial(_ask, client, polled, polled.statefulset, names, may_try=may_try),
         # The poll may be seconds behind with them.
         partial(_list, client, "persistentvolumeclaims"),
         partial(_list, client, "services"),
         partial(_with_data_dir, client) if may_try else client.state,
         *(partial(dirs_in_log, client, name) for name in logged),
     )
-    state = replace(state, unread_files=located) if isinstance(located, Unknown) else located
+    state = replace(polled, unread_files=located) if isinstance(located, Unknown) else located
     state = replace(state, pvcs=pvcs)
     used_dirs = {
         name: found.data
@@ -58,10 +59,9 @@ def read_evidence(
         if found and not isinstance(found, Unknown)
     }
 
-    answers: Mapping[str, Answers]
     if isinstance(data, Unknown):
         answers = dict.fromkeys(names, (data.about("the template of the next pod"),))
-    else:
+    elif data["spec"] != polled.statefulset["spec"] or pvcs != polled.pvcs:
         answers = _ask(client, state, data, names, may_try=may_try)
     if not isinstance(services, Unknown):
         services = [_service(service, state.etcd.labels) for service in services.values()]

@@ -9,7 +9,6 @@ from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.formats import read_annotations
 from etcdtui.model.kubernetes.statefulset import HALTED_SUFFIX, INVALID_IMAGE, STOPPED_SUFFIX
 from etcdtui.model.unknown import Unknown, attempt
-from etcdtui.polling import attempts
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import STRATEGIC_PATCH, ApiRequest, api_errors, lines_of
 from etcdtui.providers.kube.statefulset.observe.resources import Json
@@ -20,7 +19,7 @@ from etcdtui.providers.kube.statefulset.observe.state import (
     run_of,
     waiting_reason,
 )
-from etcdtui.providers.kube.statefulset.provider_base import OBJECT_POLL_INTERVAL, KubeProviderBase
+from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.operation import Operation
 
 KUBELET_TIMEOUT = 20.0
@@ -72,7 +71,7 @@ class Halting:
         etcd = self._client.state().etcd
         reader = self._client.reader()
         patched = ""
-        for _ in attempts(etcd.grace + KUBELET_TIMEOUT, OBJECT_POLL_INTERVAL):
+        for _ in self._client.pod_changes(etcd.grace + KUBELET_TIMEOUT):
             if (pod := reader.pods().get(node)) is None:
                 return
             if _is_halted(pod, etcd.container):
@@ -162,7 +161,7 @@ class Halting:
             annotations = {CONFIRMED_HALT: None, PLANNED_RUN: next_run_of(before, container)}
             body = {**request.body, "metadata": {"annotations": annotations}}
             reader.api.patch(request.path, body, kind=STRATEGIC_PATCH)
-            for _ in attempts(RESUME_TIMEOUT, OBJECT_POLL_INTERVAL):
+            for _ in self._client.pod_changes(RESUME_TIMEOUT):
                 pod = reader.pods().get(node)
                 if pod is None or run_of(pod, container) != run_of(before, container):
                     break

@@ -24,7 +24,6 @@ from etcdtui.providers.kube.statefulset.observe.state import (
 )
 from etcdtui.providers.kube.statefulset.observe.volumes import DataPlace
 from etcdtui.providers.kube.statefulset.provider_base import OBJECT_POLL_INTERVAL, KubeProviderBase
-from etcdtui.providers.moment import read_once
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.parts.orchestration import Obstacle, Stuck
 from etcdtui.providers.progress import report_progress
@@ -74,7 +73,7 @@ class Machines:
     def __init__(self, client: KubeProviderBase) -> None:
         self._client = client
 
-    def obstacle(self, node: str, *, responds: bool) -> Obstacle | None:
+    def obstacle(self, node: str, *, responds: bool, with_volumes: bool = True) -> Obstacle | None:
         state = self._client.state()
         pod = state.pods.get(node)
         status = pod_state(pod, state.etcd.container) if pod else None
@@ -83,7 +82,7 @@ class Machines:
         if status and status.machine and not responds and (error := self._kubelet_error(node)):
             text = f"{node}: the kubelet of Kubernetes node {status.machine} does not respond ({error})"
             return Obstacle(Stuck.SILENT, text)
-        volumes = _volumes_of(state, node)
+        volumes = _volumes_of(state, node) if with_volumes else []
         has_machine = bool(status and status.machine)
         for name in volumes:
             # A Role cannot grant access to volumes and Nodes. Then only a pending pod shows the problem.
@@ -135,8 +134,7 @@ class Machines:
         return f"no Kubernetes node can take the next pod: {places or f'none has {selectors[0]}'}"
 
     def _volume(self, name: str) -> Json:
-        path = f"/api/v1/persistentvolumes/{name}"
-        return read_once((self._client, path), partial(self._client.reader().api.get, path))
+        return self._client.reader().api.get(f"/api/v1/persistentvolumes/{name}")
 
     def _kubelet_error(self, node: str) -> str:
         """Read a byte of the pod's log. Kubernetes needs most of a minute to notice a dead node."""
@@ -165,8 +163,7 @@ class Machines:
         reasons: dict[str, str] = {}
         for selector in selectors:
             query: dict[str, str | int] = {"labelSelector": selector, "limit": MAX_NODES}
-            read = partial(self._client.reader().api.get, "/api/v1/nodes", query)
-            listed = read_once((self._client, "nodes", selector), read)
+            listed = self._client.reader().api.get("/api/v1/nodes", query)
             if listed.get("metadata", {}).get("continue"):
                 return None
             reasons |= {item["metadata"]["name"]: self._unusable(item) for item in listed["items"]}
@@ -195,8 +192,8 @@ class Machines:
             return ""
 
         # Admission may add tolerations, which only the pods show.
-        template = read_once((self._client, "set"), self._client.statefulset)["spec"]["template"]
-        specs = (pod["spec"] for pod in (template, *self._client.state().pods.values()))
+        state = self._client.state()
+        specs = (pod["spec"] for pod in (state.statefulset["spec"]["template"], *state.pods.values()))
         rules = [rule for spec in specs for rule in spec.get("tolerations") or ()]
         for taint in taints:
             if not any(_tolerates(rule, taint) for rule in rules):

@@ -9,7 +9,6 @@ from etcdtui.errors import ProviderError
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.kube.connection.api import ApiRequest
 from etcdtui.providers.kube.provider import KubeProvider
-from etcdtui.providers.kube.statefulset.pods import halting
 from etcdtui.providers.operation import Operation
 from tests.providers.kube.sets import SIZE, checked, shape_of
 from tests.providers.kube.statefulset.pods.offline import Json, Objects
@@ -107,12 +106,12 @@ def test_halt_does_not_trust_a_status_that_may_be_outdated(offline, monkeypatch,
     pod = next(each for path, each in api.objects.items() if path.endswith("/pods/etcd-1"))
     pod["spec"] = {**pod["spec"], "nodeName": machine}
 
-    def attempts(*_args):
+    def changes(_timeout):
         while left:
             pod["status"]["containerStatuses"][0]["state"] = left.pop(0)
             yield
 
-    monkeypatch.setattr(halting, "attempts", attempts)
+    monkeypatch.setattr(provider, "pod_changes", changes)
     monkeypatch.setattr(api, "patch", lambda _path, body, **_: [pod[key].update(body[key]) for key in body])
     assert not provider.orchestration.pods.halt_doubt("etcd-1")
     result = attempt(provider.orchestration.pods.plan_halt("etcd-1").perform)
@@ -130,7 +129,7 @@ def test_confirmed_halt_does_not_count_after_the_image_was_restored_manually(off
     provider = offline(api := Recorder(0))
     pod = next(each for path, each in api.objects.items() if path.endswith("/pods/etcd-1"))
     original, status = {**pod["spec"], "nodeName": "m1"}, pod["status"]["containerStatuses"][0]
-    monkeypatch.setattr(halting, "attempts", lambda *_: range(3))
+    monkeypatch.setattr(provider, "pod_changes", lambda _timeout: range(3))
     monkeypatch.setattr(api, "patch", lambda _path, body, **_: [pod[key].update(body[key]) for key in body])
     pod["spec"], status["state"] = dict(original), REJECTED
     assert provider.orchestration.pods.plan_halt("etcd-1").perform() == "halted etcd-1"
