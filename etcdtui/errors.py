@@ -253,6 +253,12 @@ class PlanStale(EtcdtuiError):
     final = True
 
 
+class FactsChanged(EtcdtuiError):
+    """A node has changed since its checks. The step has changed nothing, so the runner checks it again."""
+
+    exit_code = exit_codes.REFUSED
+
+
 class StepCancelled(EtcdtuiError):
     """The operator cancelled a long step, which stopped at a safe point."""
 
