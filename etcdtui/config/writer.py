@@ -158,6 +158,8 @@ def _with_value(text: str, node: Any, path: Sequence[str], value: Value) -> str:
         if isinstance(value, Mapping) and not node.flow_style:
             entry = separator.join(_lines({name: value}))
         return text[: first.index] + entry + separator + text[first.index :]
+    if isinstance(old, yaml.SequenceNode) and (edited := _with_items(text, old, value)):
+        return edited
     head = text[: key.start_mark.index]
     tail = text[old.end_mark.index :]
     if value is not None:
@@ -170,6 +172,32 @@ def _with_value(text: str, node: Any, path: Sequence[str], value: Value) -> str:
         if node.flow_style
         else head.rstrip(" ") + tail.partition("\n")[2]
     )
+
+
+def _with_items(text: str, node: yaml.SequenceNode, value: Value) -> str:
+    """Append or remove one item, which keeps the comments in a list. Empty for any other change."""
+    items = [item.value for item in node.value]
+    if not (items and value and isinstance(value, list)):
+        return ""
+
+    if value[:-1] == items:
+        last = node.value[-1]
+        if node.flow_style:
+            return f"{text[: last.end_mark.index]}, {as_flow([value[-1]])[1:-1]}{text[last.end_mark.index :]}"
+        lines = text.splitlines()
+        lines.insert(last.end_mark.line + 1, f"{' ' * node.start_mark.column}- {as_flow(value[-1])}")
+        return "\n".join(lines) + "\n"
+
+    for at, item in enumerate(node.value):
+        if items[:at] + items[at + 1 :] != value:
+            continue
+        head, tail = text[: item.start_mark.index], text[item.end_mark.index :]
+        if not node.flow_style:
+            return head.rpartition("\n")[0] + "\n" + tail.partition("\n")[2]
+        if comma := re.match(r"\s*, ?", tail):
+            return head + tail[comma.end() :]
+        return head.removesuffix(", ") + tail
+    return ""
 
 
 def save(written: Written) -> Path | None:

@@ -68,7 +68,8 @@ _ATTRIBUTES = {
 _NOTHING_TO_REPORT = {
     None: "blank_node obstacle plan_start_dependencies proposal require_channels require_hosts "
     "require_kubelet require_root save_records",
-    "": "archive_path leaving_reason read_note reverted_reason separate_wal_dir shared_api_endpoint",
+    "": "archive_path leaving_reason read_note reverted_reason separate_wal_dir shared_api_endpoint "
+    "unlisted_entry",
     False: "deletes_volumes",
     (): "end_plan in_place_notes known_records managers "
     "missing_tools planned_nodes reclaim_notes revert_warnings tasks_after_move tasks_after_removal "

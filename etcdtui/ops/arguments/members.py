@@ -125,6 +125,26 @@ class ArchiveOldData(StepArgs, frozen=True):
     peer_urls: tuple[str, ...] | UnsetType = UNSET
 
 
+class AddHost(StepArgs, frozen=True):
+    """Add a new member's host to the profile."""
+
+    verb = "profile.add-host"
+    lock = Lock.NONE
+    traits = Trait.AUXILIARY | Trait.REPORTED
+    node: str
+    host: str
+    """As the operator has typed it: ``[user@]host[:port]``."""
+
+
+class DropHost(StepArgs, frozen=True):
+    """Take a replaced member's host out of the profile."""
+
+    verb = "profile.drop-host"
+    lock = Lock.NONE
+    traits = Trait.AUXILIARY | Trait.REPORTED
+    node: str
+
+
 class StartDependencies(StepArgs, frozen=True):
     """Start the failed units that a node's etcd requires."""
 

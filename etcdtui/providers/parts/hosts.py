@@ -209,6 +209,24 @@ class HostAccess(Protocol):
     def available_nodes(self) -> tuple[NewNode, ...]:
         """Return the hosts without a member, in the order of `propose_nodes`. Raises ProviderError."""
 
+    def take_hosts(self, texts: Sequence[str], peer_urls: Collection[str] = ()) -> list[str]:
+        """Return the node name for each ``[user@]host[:port]``. A new host is added to the session only.
+
+        May prompt. Raises UsageError, or ProviderError if the login fails or a new host has an etcd.
+
+        Args:
+            peer_urls: the members of an interrupted plan, whose etcd a host may have already.
+        """
+
+    def unlisted_entry(self, node: str) -> str:
+        """Return the text with which `take_hosts` has added a node's host; empty once the profile has it."""
+
+    def plan_add_host(self, text: str) -> Operation:
+        """Add a host to the profile. If no file can take it, the result has a task. Idempotent."""
+
+    def plan_drop_host(self, node: str) -> Operation | None:
+        """Take a host out of the session and the profile; None if it is gone, or the profile needs it."""
+
     def node_addresses(self, node: str) -> tuple[str, ...]:
         """Return the IP addresses that the node has now."""
 

@@ -26,6 +26,7 @@ from etcdtui.providers.parts.hosts import Installation, LastUse, Proposal
 from etcdtui.providers.parts.nodes import NewNode, Release
 from etcdtui.providers.settings.node_files import FileEdit
 from etcdtui.providers.ssh.connection.hop import Status
+from etcdtui.providers.ssh.inventory import HostInventory
 from etcdtui.tasks import parallel
 lazy from etcdtui.etcd.salvage.scratch import ScratchEtcd
 lazy from etcdtui.providers.certs.kubeadm import Kubeadm
@@ -67,6 +68,7 @@ lazy from etcdtui.providers.ssh.host.settings.recreate import recreate_steps
 lazy from etcdtui.providers.ssh.host.settings.trial_start import try_settings
 lazy from etcdtui.providers.ssh.host.shared_reads import read_shared
 lazy from etcdtui.providers.ssh.host.tls.certificates import sign
+lazy from etcdtui.providers.ssh.host_list import plan_add_host, plan_drop_host, take_hosts
 lazy from etcdtui.providers.ssh.host_setup import Setup
 lazy from etcdtui.providers.ssh.leftovers import find_on_hosts, remove_on_host, run_on
 lazy from etcdtui.providers.ssh.peers import require_hosts, shared_api_endpoint
@@ -86,6 +88,8 @@ class Hosts(Protocol):
 
     @property
     def local_host(self) -> EtcdHost | None: ...
+    @property
+    def inventory(self) -> HostInventory: ...
     @property
     def joining(self) -> Provisioning: ...
     def hosts(self) -> dict[str, EtcdHost]: ...
@@ -461,6 +465,18 @@ class SshHostAccess(_Part):
 
     def available_nodes(self) -> tuple[NewNode, ...]:
         return self._provider.joining.available()
+
+    def take_hosts(self, texts: Sequence[str], peer_urls: Collection[str] = ()) -> list[str]:
+        return take_hosts(self._provider.inventory, texts, peer_urls)
+
+    def unlisted_entry(self, node: str) -> str:
+        return self._provider.inventory.unlisted.get(self._host(node).id, "")
+
+    def plan_add_host(self, text: str) -> Operation:
+        return plan_add_host(self._provider.inventory, text)
+
+    def plan_drop_host(self, node: str) -> Operation | None:
+        return plan_drop_host(self._provider.inventory, node)
 
     def plan_setup(self, node: NewNode, ca_key: str, taken: Collection[str]) -> HostSetup:
         host = self._configurable_host(node.name)

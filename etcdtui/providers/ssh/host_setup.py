@@ -30,7 +30,6 @@ from etcdtui.providers.ssh.host.join.provisioning import (
     tls_settings,
 )
 from etcdtui.providers.ssh.host.join.retirement import forget_setup, is_remembered
-from etcdtui.providers.ssh.host.releases.versions import TARBALL_DIR
 from etcdtui.providers.ssh.host.tls.certificates import read_layout
 from etcdtui.providers.ssh.host.tls.neighbors import find_neighbors
 
@@ -128,10 +127,7 @@ class Setup:
             items.append(installer.account(self._account))
         if self._binaries:
             parts.append(f"copy {', '.join(self._binaries)} from {self._hosts[0].name}")
-            uploads = f"{host.data_dir.home}/{TARBALL_DIR}"
-            for path, sha in self._binaries.items():
-                items.append(installer.binary(f"{uploads}/{sha}", path, host.shell.uid))
-            items += install.folder_like(host, self._hosts[0], min(self._binaries))
+            items += install.binaries_like(host, self._hosts[0], self._binaries)
         if certs and certs.missing:
             parts.append(f"create {', '.join(certs.missing)} with the owners and modes of the other hosts")
             parts += (f"sign with {key}" for key in self._signers)

@@ -37,6 +37,7 @@ class Logins(Protocol):
     def etcd_started(self) -> None: ...
     def ask_cluster_id(self) -> int: ...
     def connection(self, hops: tuple[Hop, ...]) -> Connection: ...
+    def close_connection(self, connection: Connection) -> None: ...
     def service_settings(self, name: str, host_entry: SshHost) -> ServiceSettings: ...
     def add_note(self, note: str, *, is_warning: bool = False) -> None: ...
 
@@ -69,10 +70,16 @@ class HostInventory:
         """The hinted hosts that may still turn out to run another cluster."""
         self.own_tls: dict[HostId, HostTls] = {}
         """The `host_tls` of hosts that have their own."""
+        self.unlisted: Mapping[HostId, str] = {}
+        """The hosts that the operator has named for a plan that has not run yet, as they were typed."""
 
     @property
     def profile(self) -> SshProfile:
         return self._logins.profile
+
+    @profile.setter
+    def profile(self, profile: SshProfile) -> None:
+        self._logins.profile = profile
 
     def hosts(self) -> dict[str, EtcdHost]:
         """Return the hosts by name. The first call imports paramiko and starts connecting.
@@ -127,6 +134,30 @@ class HostInventory:
                     hosts.setdefault(host.id, host)
                 self.local = next((host for host in hosts.values() if host.connection.is_local), None)
                 self.by_id = hosts
+
+    def connect(self, text: str) -> EtcdHost:
+        """Start the login to a host that the operator has named, without adding it. Raises UsageError."""
+        hops = self.route.hops(text)
+        with self._lock:
+            self._logins.require_open()
+            connection = self._logins.connection(hops)
+        # An earlier attempt may have ended with a cancelled prompt or a wrong password.
+        self._secrets.ask_again()
+        connection.hurry()
+        connection.open()
+        return self._new_host(text, connection)
+
+    def disconnect(self, connection: Connection) -> None:
+        """Close a connection and its jump hosts, except for those that a host uses."""
+        used = [link for host in self.by_id.values() for link in host.connection.chain()]
+        for link in reversed(connection.chain()):
+            if link not in used:
+                self._logins.close_connection(link)
+
+    def add_unlisted(self, host: EtcdHost, text: str) -> None:
+        with self._lock:
+            self.unlisted = {**self.unlisted, host.id: text}
+            self.by_id = {**self.by_id, host.id: host}
 
     def _new_host(self, text: str, connection: Connection) -> EtcdHost:
         name = parse_host(text).host
@@ -241,10 +272,10 @@ class HostInventory:
     def settle_hinted(self, host: EtcdHost, *, is_ours: bool) -> None:
         with self._lock:
             if not is_ours:
-                self._drop(host)
+                self.remove(host)
             self._hidden -= {host.id}
 
-    def _drop(self, host: EtcdHost) -> None:
+    def remove(self, host: EtcdHost) -> None:
         with self._lock:
             self.by_id = {other.id: other for other in self.by_id.values() if other is not host}
             hosts = self._discovered_hosts.items()
@@ -252,6 +283,7 @@ class HostInventory:
                 text: entry for text, entry in hosts if parse_host(text).host != host.id
             }
             self._hinted.discard(host.id)
+            self.unlisted = {key: text for key, text in self.unlisted.items() if key != host.id}
             self.member_urls = {key: urls for key, urls in self.member_urls.items() if key != host.id}
         host.stop_probing()
 
@@ -260,7 +292,7 @@ class HostInventory:
         addresses = {address for member in members for address in addresses_of(member)}
         for host in self.confirmed():
             if host.id in self._hinted and self.discovered_at[host.id] not in addresses:
-                self._drop(host)
+                self.remove(host)
 
     def _add_hosts_of(
         self, members: Sequence[Member], *, is_hint: bool = False
@@ -285,6 +317,9 @@ class HostInventory:
         for member in members:
             address = next(iter(addresses_of(member)), "")
             if not address or is_loopback(f"//{address}") or self._has_host(member, address):
+                continue
+            if not (is_hint or member.started) and any(host.available for host in hosts):
+                # A plan may be setting it up on a free host that SSH reaches at another address.
                 continue
             name = HostId(node_name(member, members, self.by_id.values()) or address)
             if is_hint:

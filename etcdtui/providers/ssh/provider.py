@@ -176,6 +176,10 @@ class SshProvider(Provider, LoggedIn):
         return host
 
     @property
+    def inventory(self) -> HostInventory:
+        return self._inventory
+
+    @property
     def local_host(self) -> EtcdHost | None:
         return self._inventory.local
 
@@ -202,6 +206,13 @@ class SshProvider(Provider, LoggedIn):
             )
             self._connections[hops].time_factor = self._time_factor
         return self._connections[hops]
+
+    def close_connection(self, connection: Connection) -> None:
+        with self._lock:
+            self._connections = {
+                hops: kept for hops, kept in self._connections.items() if kept is not connection
+            }
+        connection.close()
 
     def use_timeout(self, seconds: float) -> None:
         with self._lock:

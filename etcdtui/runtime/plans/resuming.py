@@ -11,6 +11,7 @@ from etcdtui.errors import (
 )
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.events import Severity
+from etcdtui.ops.actions.members.new_hosts import take_planned_hosts
 from etcdtui.ops.engine import resume
 from etcdtui.ops.engine.action import Action, Request
 from etcdtui.ops.engine.plan import Plan
@@ -44,6 +45,7 @@ class Resuming:
 
         Raises UsageError or GuardRefused.
         """
+        self._take_hosts(plan)
         interrupted = self._reload(plan)
         old = interrupted.entry.plan
         state = self._state_for(old)
@@ -63,6 +65,11 @@ class Resuming:
         if old.undoes:
             rest = replace(rest, changed_since=changes_since(interrupted, copies))
         return self._planning.make_safe(adapt_stored(rest, interrupted, copies), request, interrupted, copies)
+
+    def _take_hosts(self, plan: InterruptedPlan) -> None:
+        """Connect to the hosts that the plan has brought in, so that its steps find their nodes."""
+        if take_planned_hosts(self._session.provider, plan.forward.all_steps):
+            self._session.settled(fresh=True)
 
     def _state_for(self, stored: Plan) -> ClusterState:
         """Return the state to resume or undo a plan in. Raises GuardRefused if a host is missing."""
@@ -89,6 +96,9 @@ class Resuming:
 
     def undo(self, plan: InterruptedPlan, *, is_reviewed: bool = True) -> Plan:
         """Return a plan that reverts the completed steps. Raises UsageError when that is not possible."""
+        # A learner can be removed without its host.
+        with suppress(ProviderError):
+            self._take_hosts(plan)
         interrupted = self._reload(plan)
         state = self._state_for(interrupted.entry.plan)
         request = self._planning.full_request(state)

@@ -98,9 +98,17 @@ class AutomaticRollback:
             undo = self._resuming.undo(interrupted, is_reviewed=False)
             if removal := learner_removal(undo, self._session.fresh()):
                 # The task is part of the plan, so that it is also shown after a `resume` of the removal.
-                again = task("fix the cause, then try again", Command("add-member"))
+                again = task("fix the cause, then try again", self._next_attempt(plan))
                 removal = replace(removal, notes=(*removal.notes, again))
                 result = _rolled_back(result, self._run(removal), Rollback.LEARNER_REMOVED)
                 if result.rollback is Rollback.LEARNER_REMOVED:
                     return replace(result, notes=(again,))
         return result
+
+    def _next_attempt(self, plan: Plan) -> Command:
+        """A member that was to be moved may still be there."""
+        row = self._session.state().row_by_key(plan.target)
+        is_there = row is not None and row.member is not None
+        command = Command.action(plan.action, row.name) if row and is_there else Command.action("add-member")
+        host = plan.options.get("node", "")
+        return command.with_option("node", host) if host and not plan.performs("scale") else command

@@ -12,6 +12,7 @@ from tests.support.tools import missing
 
 DISCOVERING = {
     "test_access",
+    "test_any_host",
     "test_attacks",
     "test_backups",
     "test_examples",

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from etcdtui.errors import AlreadyDone, CannotPlan, ProviderError, UsageError
+from etcdtui.errors import AlreadyDone, CannotPlan, UsageError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import task
 from etcdtui.model.state.membership import joining_flags, member_by_urls, predict_add
@@ -10,6 +10,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.actions.members import steps as members_steps
 from etcdtui.ops.actions.members.checks import refusal
 from etcdtui.ops.actions.members.host_setup import with_host_setup
+from etcdtui.ops.actions.members.new_hosts import available_names, choose_nodes
 from etcdtui.ops.actions.members.pods import DisruptionBudget
 from etcdtui.ops.engine.action import Action, Goal, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.plan import Plan
@@ -18,7 +19,7 @@ from etcdtui.ops.shared.interrupted.reviewed_inputs import same_host
 from etcdtui.ops.shared.maintenance.compare import compare_step
 from etcdtui.ops.shortcuts import shortcut
 from etcdtui.providers.base import is_managed
-from etcdtui.providers.capabilities import has_hosts, provisioning_of
+from etcdtui.providers.capabilities import has_hosts
 from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.suggestions import Option
 
@@ -71,28 +72,17 @@ def plan_add_member(request: Request) -> Plan:
 def _new_node(request: Request) -> NewNode:
     """Return the requested node, or the next available node. Raises UsageError or ProviderError."""
     options = AddOptions.of(request)
-    node = options.node
-    name = options.name
-    if not node and not name:
-        return provisioning_of(request.provider).propose_nodes(1)[0]
     provider = request.provider
-    if provider.host_access is None:
+    if (options.node or options.name) and provider.host_access is None:
         raise UsageError(
             f"{sanitize(provider.name)}: nodes and members are named automatically",
             f"leave out {Option('node')} and {Option('name')}, "
             f"or start etcd manually and pass its {Option('peer_urls')}",
         )
-    if name:
-        _check_name(request.state, name)
-    free = provider.host_access.available_nodes() if node else provisioning_of(provider).propose_nodes(1)
-    for new_node in free:
-        if node in ("", new_node.name):
-            return replace(new_node, member=name)
-    names = ", ".join(sanitize(new_node.name) for new_node in free)
-    hint = (
-        f"available: {names}" if names else "add a host without a member to the profile's hosts, or to --ssh"
-    )
-    raise UsageError(f"{Option('node')}: {sanitize(node, 60)!r} is not an available host", hint)
+    if options.name:
+        _check_name(request.state, options.name)
+    (new_node,) = choose_nodes(request, options.node, 1)
+    return replace(new_node, member=options.name or new_node.member)
 
 
 def _check_name(state: ClusterState, name: str) -> None:
@@ -105,16 +95,6 @@ def _check_name(state: ClusterState, name: str) -> None:
         raise UsageError(
             f"{Option('name')}: a member {sanitize(name, 40)} already exists", "choose another name"
         )
-
-
-def _available_names(request: Request) -> tuple[str, ...]:
-    """Return the names of the available hosts; empty if the provider cannot list them."""
-    if request.provider.host_access is None:
-        return ()
-    try:
-        return tuple(new_node.name for new_node in request.provider.host_access.available_nodes())
-    except ProviderError:
-        return ()
 
 
 def _add_without_node(request: Request, urls: tuple[str, ...], learner: bool) -> Plan:
@@ -154,6 +134,15 @@ def _undo_sentence(learner: bool) -> str:
 
 
 class AddOptions(Options):
+    node = option(
+        "Host",
+        Kind.CHOICE,
+        "any host that ssh can reach; empty: the next free one",
+        choices=available_names,
+        offered=has_hosts,
+        flag_help="set up the member on this host: an ssh alias or [user@]host[:port]. It is added to the "
+        "profile (default: the profile's next host without a member)",
+    )
     voter = option(
         "Add as voter",
         Kind.BOOL,
@@ -167,14 +156,6 @@ class AddOptions(Options):
         Kind.TEXT,
         "only for an etcd that you start yourself",
         flag_help="only register a member with these peer URLs. You then start its etcd yourself",
-    )
-    node = option(
-        "Node",
-        Kind.CHOICE,
-        "a host without a member; empty: the next available one",
-        choices=_available_names,
-        offered=has_hosts,
-        flag_help="set up the member on this host (default: the profile's next host without a member)",
     )
     name = option(
         "Name",

@@ -6,6 +6,7 @@ from etcdtui.errors import NotOffered
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import StepResult
 from etcdtui.model.text import sanitize
+from etcdtui.ops.actions.members.new_hosts import add_host_steps
 from etcdtui.ops.arguments.bootstrap import SetUpHost
 from etcdtui.ops.arguments.members import PrepareNode, RemoveMember
 from etcdtui.ops.engine.action import Request
@@ -17,7 +18,7 @@ from etcdtui.user_files import user_path
 
 
 def with_host_setup(request: Request, plan: Plan) -> Plan:
-    """Return the plan with a first step for each new member's host that lacks files. Raises ProviderError."""
+    """Return the plan with first steps that list and set up its new hosts. Raises ProviderError."""
     if (provider := request.provider).host_access is None:
         return plan
     ca_key = str(user_path(given).absolute()) if (given := CaKeyOption.of(request).ca_key) else ""
@@ -32,13 +33,14 @@ def with_host_setup(request: Request, plan: Plan) -> Plan:
             notes += setup.notes
             name = setup.member or args.member_name
             step = step.with_fields(member_name=name)
+            setups += add_host_steps(provider, args.node)
             if setup.operation is not None:
                 install = SetUpHost(args.node, args.peer_url, args.client_url, name, ca_key)
                 title = f"install etcd's files on {sanitize(args.node)}"
-                # If the change of the membership would be refused, nothing is installed.
-                guards = plan.steps[0].guards
-                setups.append(Step.of(install, title, setup.operation, guards=guards, again=True))
+                setups.append(Step.of(install, title, setup.operation, again=True))
         steps.append(step)
+    # If the change of the membership would be refused, nothing is written or installed.
+    setups = [replace(step, guards=plan.steps[0].guards) for step in setups]
     return replace(plan, steps=(*setups, *steps), notes=tuple(dict.fromkeys(notes)))
 
 

@@ -7,18 +7,25 @@ from dataclasses import replace
 from etcdtui.errors import CannotPlan, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, RunState
 from etcdtui.model.notes import Note, routine, task, warning
-from etcdtui.model.state.quorum import transferee
+from etcdtui.model.state.quorum import is_healthy_voter, transferee
 from etcdtui.model.text import name_list, plural, sanitize
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.actions.members import pods
 from etcdtui.ops.actions.members import steps as members_steps
 from etcdtui.ops.actions.members.host_setup import with_host_setup
+from etcdtui.ops.actions.members.new_hosts import available_names, choose_nodes, drop_host_steps
 from etcdtui.ops.actions.members.pod_plans import new_member_on, replacement_steps
-from etcdtui.ops.arguments.members import ArchiveOldData, HoldsNoVote, OfMember, StartDependencies
+from etcdtui.ops.arguments.members import (
+    ArchiveOldData,
+    HoldsNoVote,
+    OfMember,
+    PrepareNode,
+    StartDependencies,
+)
 from etcdtui.ops.arguments.nodes import NodeRunState
 from etcdtui.ops.engine.action import Action, Goal, Kind, Options, Reach, Request, Scope, make_plan, option
 from etcdtui.ops.engine.node_text import node_detail
-from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.ops.engine.safety.service import read_dependents
 from etcdtui.ops.shared.ca_key import ca_key_option
 from etcdtui.ops.shared.containers import leave_replacement
@@ -146,7 +153,7 @@ REMOVE_MEMBER = Action(
 
 
 def plan_replace_member(request: Request) -> Plan:
-    """Plan removing the member, archiving its data and adding a new member on the same node."""
+    """Plan removing the member, archiving its data and adding a new member on its node or on another host."""
     plan = with_host_setup(request, _plan_replacement(request))
     row = request.row
     if row is None or row.member is None or not ReplaceOptions.of(request).diverged:
@@ -160,6 +167,8 @@ def plan_replace_member(request: Request) -> Plan:
 def _plan_replacement(request: Request) -> Plan:
     provider = request.provider
     state = request.state
+    if _is_move(request):
+        return _plan_move(request)
     _require_other_voter(state, request.row)
     if request.row is not None and request.row.member is None and request.row.node is not None:
         return _replace_former_member(request, request.row, request.row.node)
@@ -170,10 +179,10 @@ def _plan_replacement(request: Request) -> Plan:
     # Most pods cannot be stopped first, and a replacement is the only way to give one a new volume.
     needed = ReplaceOptions.of(request).diverged or planner_for(provider).has_volumes
     if is_healthy(state, row) and not needed:
-        raise CannotPlan(
-            f"{name} is healthy and does not need to be replaced",
-            f"if its data has diverged, use {Option('diverged')}; otherwise stop it first",
-        )
+        hint = f"if its data has diverged, use {Option('diverged')}; otherwise stop it first"
+        if has_hosts(provider):
+            hint = f"to move it, name a host in {Option('node')}; {hint}"
+        raise CannotPlan(f"{name} is healthy and does not need to be replaced", hint)
     if (
         (node is None or node.run_state is RunState.FAILED)
         and provider.host_access is not None
@@ -181,13 +190,15 @@ def _plan_replacement(request: Request) -> Plan:
     ):
         return _replace_on_blank_host(request, row, member, replace(blank, member=member.name))
     if node is None or not node.client_urls:
+        hint = f"name another host in {Option('node')}" if has_hosts(provider) else ""
         raise UsageError(
-            f"{name}: its node is not managed by this profile", "remove it, and add another member"
+            f"{name}: its node is not managed by this profile", hint or "remove it, and add another member"
         )
     if planner_for(provider).is_out_of_reach(node):
+        instead = f"name another host in {Option('node')}" if has_hosts(provider) else "use remove-member"
         raise UsageError(
             f"{name}: the state of {sanitize(node.name)} is unknown{node_detail(node)}",
-            "make it reachable again; if it is lost, use remove-member",
+            f"make it reachable again; if it is lost, {instead}",
         )
     leave_replacement(request, row)
     new_node = NewNode(node.name, (node.peer_urls or member.peer_urls)[0], node.client_urls[0])
@@ -222,6 +233,70 @@ def _replacement_plan(
     closing = f"Replaced {sanitize(row.name)}"
     steps = (*steps, compare_step(joined=True))
     return make_plan(request, REPLACE_MEMBER.id, title, steps, notes, (row,), dangerous=True, closing=closing)
+
+
+def _is_move(request: Request) -> bool:
+    """Return whether the operator has named a host, and not the member's own."""
+    typed = ReplaceOptions.of(request).node
+    node = request.row.node if request.row else None
+    return bool(typed) and not (node is not None and node.is_named(typed))
+
+
+def _plan_move(request: Request) -> Plan:
+    """Plan a replacement on another host. Only a healthy voter stays until its successor votes."""
+    provider = request.provider
+    state = request.state
+    row, member = members_steps.member_row(request.row, "moving")
+    members_steps.require_known_members(state)
+    name = sanitize(row.name)
+    options = ReplaceOptions.of(request)
+    learner = members_steps.learners(state)
+
+    new_node = _joined_successor(request)
+    joins = []
+    if new_node is None:
+        (new_node,) = choose_nodes(request, options.node, 1)
+        joins = members_steps.join_steps(provider, new_node, learner=learner, leaving=[member.id])
+    joins.append(compare_step(joined=True))
+    successor = sanitize(new_node.name)
+
+    removal = members_steps.remove_steps(state, row, member)
+    if is_healthy(state, row) and not (member.is_learner or options.diverged):
+        # After the removal, an undo would only take the new member away as well.
+        steps = [*joins, *removal[:-1], replace(removal[-1], final=True)]
+        order = f"{successor} joins first, and {name} is removed once {successor} is a healthy voter"
+    else:
+        steps = [*removal, *joins]
+        order = _replacement_sentence(state, row, member)
+    # The old host comes last, so that a broken disk there cannot keep the new member from joining.
+    steps += members_steps.retirement_steps(provider, row, member)
+    steps += drop_host_steps(provider, row.node.name) if row.node else ()
+
+    old_urls = sanitize(", ".join(member.client_urls)) or name
+    endpoints = f"replace {old_urls} with {new_node.client_url} in the endpoints of your clients"
+    notes = [
+        order,
+        f"{successor}: peer URL {new_node.peer_url}, client URL {new_node.client_url}",
+        *members_steps.joining_notes(state, learner=learner),
+        *_removal_sentences(provider, state, row, member),
+        task(endpoints),
+        *_control_plane_tasks(provider, state, row, member),
+    ]
+    if len(state.voters) == 1:
+        notes.append(warning(f"clients that know only {old_urls} lose the cluster when {name} is removed"))
+    title, closing = f"move {name} to {successor}", f"Moved {name} to {successor}"
+    return make_plan(
+        request, REPLACE_MEMBER.id, title, tuple(steps), notes, (row,), dangerous=True, closing=closing
+    )
+
+
+def _joined_successor(request: Request) -> NewNode | None:
+    """If an interrupted move is planned again, return the node that it has made a healthy voter."""
+    for prepare in all_args(request.reviewed, PrepareNode):
+        row = request.state.row_of_node(prepare.node)
+        if row is not None and row.member_id == prepare.member and is_healthy_voter(request.state, row):
+            return NewNode(prepare.node, prepare.peer_url, prepare.client_url)
+    return None
 
 
 def _replace_on_blank_host(request: Request, row: EndpointRow, member: Member, new_node: NewNode) -> Plan:
@@ -338,6 +413,15 @@ def _locate_replaced(request: Request) -> bool:
 
 
 class ReplaceOptions(Options):
+    node = option(
+        "New host",
+        Kind.CHOICE,
+        "any host that ssh can reach; empty: the member's own",
+        choices=available_names,
+        offered=has_hosts,
+        flag_help="move the member to this host: an ssh alias or [user@]host[:port]. It takes the old "
+        "host's place in the profile",
+    )
     diverged = option(
         "Its data has diverged",
         Kind.BOOL,
@@ -350,12 +434,13 @@ class ReplaceOptions(Options):
 
 REPLACE_MEMBER = Action(
     **shortcut("replace-member"),
-    help="Replace a failed member with a new one on its node; its data is archived, but a PVC is deleted",
-    examples=("replace-member n3 prod",),
+    help="Replace a failed member, or move a member to another host; data is archived, but a PVC is deleted",
+    examples=("replace-member n3 prod", "replace-member n3 prod --node n4"),
     scope=Scope.NODE,
     plan=plan_replace_member,
     locate=_locate_replaced,
     fields=ReplaceOptions.fields,
+    has_options_for=lambda provider, _row: has_hosts(provider),
     group="members",
     is_for_down_node=True,
     reach=Reach.OWN_HOST | Reach.ALL_RECORDS,

@@ -10,21 +10,22 @@ from etcdtui.ops.actions.members import pod_plans as membership_plans
 from etcdtui.ops.actions.members import steps as members_steps
 from etcdtui.ops.actions.members.checks import find
 from etcdtui.ops.actions.members.host_setup import with_host_setup
+from etcdtui.ops.actions.members.new_hosts import choose_nodes
 from etcdtui.ops.actions.members.steps import ScaleOptions, ScalingSteps, join_names
 from etcdtui.ops.arguments.members import (
     AddMember,
+    PrepareNode,
     PromoteMember,
     QuorumAfterChange,
     RemoveMember,
     VotersAsPlanned,
 )
 from etcdtui.ops.engine.action import Action, Reach, Request, Scope, make_plan
-from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.ops.shared.maintenance.compare import compare_step
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.rolling.checks import is_healthy
 from etcdtui.ops.shortcuts import shortcut
-from etcdtui.providers.capabilities import provisioning_of
 from etcdtui.suggestions import Command, Option
 
 
@@ -65,6 +66,8 @@ def plan_scale(request: Request) -> Plan:
         )
     wanted = _requested_voters(request)
     now = len(state.voters)
+    if ScaleOptions.of(request).node and (wanted < now or request.provider.host_access is None):
+        raise UsageError(f"{Option('node')} is only for the new members of a cluster on hosts", "omit it")
     if planner.has_ordinals:
         return _plan(request, wanted, membership_plans.scale(request, wanted))
     if wanted == now:
@@ -112,11 +115,12 @@ def _requested_voters(request: Request) -> int:
 def _grow(request: Request, wanted: int, count: int) -> ScalingSteps:
     provider = request.provider
     state = request.state
+    typed = _hosts_to_add(request)
     try:
-        new_nodes = list(provisioning_of(provider).propose_nodes(count))
+        new_nodes = choose_nodes(request, typed, count)
     except ProviderError as error:
         former = join_names(r.node.name for r in state.rows if r.member is None and r.node is not None)
-        if not former:
+        if typed or not former:
             raise
         replace_node = Command.action("replace-member", "NODE")
         hint = f"replace each with {replace_node}, which archives its data and adds it again"
@@ -130,6 +134,17 @@ def _grow(request: Request, wanted: int, count: int) -> ScalingSteps:
     steps.append(compare_step(joined=True))
     notes = (*members_steps.join_notes(state, new_nodes, learner=learner), members_steps.ONE_AT_A_TIME)
     return ScalingSteps(steps, notes, added=[new_node.name for new_node in new_nodes], dangerous=not learner)
+
+
+def _hosts_to_add(request: Request) -> str:
+    """Return the hosts that were named. If an interrupted plan is planned again, some may have joined."""
+    typed = ScaleOptions.of(request).node
+    prepared = [prepare.node for prepare in all_args(request.reviewed, PrepareNode)]
+    joined = {row.node.name for row in request.state.voters if row.node}
+    if typed and joined.intersection(prepared):
+        # The session has all of these hosts, so that their names are enough.
+        return ",".join(dict.fromkeys(name for name in prepared if name not in joined))
+    return typed
 
 
 def _shrink(request: Request, wanted: int, count: int) -> ScalingSteps:
@@ -158,7 +173,7 @@ def _reason(state: ClusterState, row: EndpointRow) -> str:
 SCALE = Action(
     **shortcut("scale"),
     help="Add or remove members, one at a time, until the cluster has this number of voters",
-    examples=("scale 5 prod",),
+    examples=("scale 5 prod", "scale 5 prod --node etcd-d,etcd-e"),
     scope=Scope.CLUSTER,
     plan=plan_scale,
     fields=ScaleOptions.fields,

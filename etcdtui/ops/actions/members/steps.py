@@ -154,6 +154,15 @@ class ScaleOptions(Options):
         flag_help="the number of voters: 1, 3, 5 or 7. An even number tolerates no more failures than the "
         "odd one below it",
     )
+    node = option(
+        "New hosts",
+        Kind.TEXT,
+        "any hosts that ssh can reach, such as n4,n5; empty: the free ones",
+        offered=has_hosts,
+        is_filter=True,
+        flag_help="set up the new members on these hosts, separated by commas: ssh aliases or "
+        "[user@]host[:port]. They are added to the profile (default: the profile's hosts without a member)",
+    )
     delete_data = option(
         "Delete the PVCs of removed nodes",
         Kind.BOOL,
@@ -271,6 +280,7 @@ def join_steps(
     learner: bool,
     most: int | None = 1,
     hold: float = MIN_CONNECTED,
+    leaving: Sequence[int] = (),
 ) -> list[Step]:
     """Return the steps that add a member, prepare and start its node, and wait until it is a healthy voter.
 
@@ -279,6 +289,7 @@ def join_steps(
 
     Args:
         hold: seconds for which the new member and all other voters must have responded without a break.
+        leaving: the IDs of the members that later steps remove. They may fail once the new one is added.
     """
     node = new_node.name
     urls = (new_node.peer_url,)
@@ -296,7 +307,7 @@ def join_steps(
         prepare_step(provider, new_node, decommission_step(provider, node, who, is_undo=True)),
         replace(start, undo=out),
         *(promote_steps(node, who, undo=out) if learner else ()),
-        joined_step(node, who, hold, is_new=True),
+        joined_step(node, who, hold, is_new=True, apart=leaving),
         *require_data_steps(provider, node, who),
     ]
 
@@ -361,10 +372,15 @@ def promote_steps(name: str, who: OfMember, undo: Step | None = None) -> list[St
 
 
 def joined_step(
-    name: str, who: OfMember, hold: float = MEMBER_STABLE_PERIOD, *, is_new: bool = False
+    name: str,
+    who: OfMember,
+    hold: float = MEMBER_STABLE_PERIOD,
+    *,
+    is_new: bool = False,
+    apart: Sequence[int] = (),
 ) -> Step:
     """Return the step that waits until a member is a healthy voter and etcd allows the next change."""
-    check = Joined(**who.ref, hold=hold, is_new=is_new)
+    check = Joined(**who.ref, hold=hold, apart=tuple(apart), is_new=is_new)
     return wait_step(f"wait until {sanitize(name)} is a healthy voter", check, JOIN_TIMEOUT)
 
 
@@ -437,8 +453,14 @@ def removal_steps(
     exclude: Sequence[int] = (),
 ) -> list[Step]:
     """Return the steps that remove a member, stop its node and decommission it."""
+    removal = pods.with_halt(provider, remove_steps(state, row, member, exclude))
+    return [*removal, *retirement_steps(provider, row, member)]
+
+
+def retirement_steps(provider: Provider, row: EndpointRow, member: Member) -> list[Step]:
+    """Return the steps that stop and decommission the node of a removed member, if it can be reached."""
     planner = planner_for(provider)
-    steps = [*pods.with_halt(provider, remove_steps(state, row, member, exclude)), *planner.stop_removed(row)]
+    steps = list(planner.stop_removed(row))
     if row.node is not None and not planner.is_out_of_reach(row.node) and is_managed(provider):
         steps.append(decommission_step(provider, row.node.name, member_ref(row, member)))
     return steps

@@ -193,6 +193,11 @@ class Connection:
                 self._cv.wait(left)
 
     @property
+    def login_error(self) -> LoginError | None:
+        """The result of the latest attempt, if the server has not accepted its login."""
+        return self._login_error
+
+    @property
     def needs_operator(self) -> bool:
         """Whether a login has failed, and only `hurry` starts another attempt."""
         return (error := self._login_error) is not None and error.needs_person

@@ -88,6 +88,25 @@ class Hosts(GrowingProvider, stubs(HostAccess)):
     def available_nodes(self) -> tuple[NewNode, ...]:
         return self.propose_nodes(2)
 
+    def take_hosts(self, texts, peer_urls=()):
+        return [text.rpartition("@")[2] for text in texts]
+
+    def plan_drop_host(self, node):
+        return shown(f"drop {node}")
+
+    def has_profile(self):
+        return True
+
+
+class UnlistedHosts(Hosts):
+    """The profile lists none of the available hosts."""
+
+    def unlisted_entry(self, node):
+        return f"root@{node}"
+
+    def plan_add_host(self, text):
+        return shown(f"add {text}")
+
 
 def test_free_host_and_the_name_of_its_member_can_be_chosen() -> None:
     add = BY_ID["add-member"].plan
@@ -100,12 +119,13 @@ def test_free_host_and_the_name_of_its_member_can_be_chosen() -> None:
     form = prompts(BY_ID["add-member"], Request(world(3), Hosts()))
     assert next(field.choices for field in form if field.name == "node") == ("n51", "n52")
     for given, text in (
-        ({"node": "n1"}, "'n1' is not an available host (available: n51, n52)"),
+        ({"node": "n1"}, "n1 already runs the member n1"),
+        ({"node": "n51,n52"}, "--node names 2 hosts, but the plan needs 1"),
         ({"name": "n1"}, "a member n1 already exists"),
         ({"name": "a=b"}, "is not allowed in --initial-cluster"),
         ({"node": "n51", "peer_urls": peer(51)}, "--node cannot be used with --peer-urls"),
     ):
-        with pytest.raises(UsageError, match=re.escape(text)):
+        with pytest.raises((UsageError, NodeError), match=re.escape(text)):
             add(Request(world(3), Hosts(), None, given))
     with pytest.raises(UsageError, match="nodes and members are named automatically"):
         make("add-member", world(3), node="n51")
@@ -348,6 +368,54 @@ def test_failed_member_is_removed_before_another_joins_in_its_place() -> None:
     assert verbs(make("replace-member", world(3, 3, leader=3), "n3")) == verbs(plan)
     with pytest.raises(GuardRefused, match="n2 is healthy and does not need to be replaced"):
         make("replace-member", world(3, 3), "n2")
+
+
+def changes(plan: Plan) -> list[str]:
+    return [verb for verb in verbs(plan) if verb != "wait"]
+
+
+JOIN_N51 = [verb for verb in JOIN if verb != "wait"]
+LEAVE_N1 = ["node.stop n1", "node.retire n1", "profile.drop-host n1"]
+
+
+def test_healthy_member_leaves_only_after_its_successor_votes() -> None:
+    plan = make("replace-member", world(3), "n1", UnlistedHosts(), node="root@n51")
+    assert changes(plan) == [
+        "profile.add-host n51", *JOIN_N51, COMPARE, "leader.move", "member.remove n1", *LEAVE_N1,
+    ]  # fmt: skip
+    assert [step.title for step in plan.steps if step.final] == ["remove n1"]
+    assert f"replace {client(1)} with {client(51)} in the endpoints of your clients" in said(plan)
+    # A membership change that would be refused leaves the profile alone.
+    assert not all(evaluate(guard, world(3, 2)).ok for guard in plan.steps[0].guards)
+
+    alone = make("replace-member", world(1), "n1", Hosts(), node="n51")
+    assert changes(alone) == [*JOIN_N51, COMPARE, "member.remove n1", *LEAVE_N1]
+
+
+def test_dead_member_is_removed_before_its_successor_joins() -> None:
+    plan = make("replace-member", world(3, 1, leader=2), "n1", Hosts(), node="n51")
+    assert changes(plan) == ["member.remove n1", *JOIN_N51, COMPARE, *LEAVE_N1]
+
+    in_place = make("replace-member", world(3, 1, leader=2), "n1", Hosts(), node="n1")
+    assert in_place.title == "replace n1"
+
+
+def test_move_that_is_planned_again_adds_no_second_member() -> None:
+    first = make("replace-member", world(3), "n2", Hosts(), node="n51")
+    reviewed = bind_member(first.steps, [peer(51)], 51)
+    grown = World([Seat(n, n) for n in (1, 2, 3, 51)], "3.5.1", 1).state()
+    request = Request(grown, Hosts(), grown.find("n2"), {"node": "n51"}, reviewed=reviewed)
+    assert changes(BY_ID["replace-member"].plan(request))[:2] == [COMPARE, "member.remove n2"]
+
+
+def test_scale_takes_the_named_hosts_before_the_free_ones() -> None:
+    assert make("scale", world(3), "", Hosts(), voters=5, node="n52").title.endswith("add n52, n51")
+    for options, text in (
+        ({"voters": 5, "node": "n51,root@n51"}, "names one host twice"),
+        ({"voters": 1, "node": "n51"}, "only for the new members"),
+    ):
+        with pytest.raises(UsageError, match=text):
+            make("scale", world(3), "", Hosts(), **options)
 
 
 # -- scaling -------------------------------------------------------------------------------

@@ -76,13 +76,13 @@ def data_directory(path: str, user: str) -> Item:
     return ("data_directory", path, user)
 
 
-def binary(upload: str, path: str, login: int = 0) -> Item:
+def binary(upload: str, path: str, login: int = 0, owner: str = "") -> Item:
     """Move an uploaded binary into a directory of root or of `login`. An existing file is not replaced."""
-    return ("binary", upload, path, str(login))
+    return ("binary", upload, path, str(login), owner)
 
 
-def hand_over(folder: str, uid: int) -> Item:
-    return ("chown", "-h", "--", str(uid), folder)
+def hand_over(folder: str, owner: str) -> Item:
+    return ("chown", "-h", "--", owner, folder)
 
 
 def file(path: str, mode: int, owner: str) -> Item:

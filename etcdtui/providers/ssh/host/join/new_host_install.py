@@ -3,7 +3,7 @@
 import posixpath
 import re
 import tempfile
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import takewhile
 from pathlib import Path, PurePosixPath
 
@@ -11,6 +11,7 @@ from etcdtui.errors import NodeError, os_errors
 from etcdtui.model.text import sanitize
 from etcdtui.providers.progress import report_progress
 from etcdtui.providers.script import Script, script
+from etcdtui.providers.ssh.connection.commands.shell import checked
 from etcdtui.providers.ssh.host.detect.tools import PROGRAM
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.files import sha256
@@ -83,14 +84,26 @@ def file_like(host: EtcdHost, path: str, sibling: EtcdHost, theirs: str) -> Iter
     yield from (installer.account(owner), installer.file(path, mode & 0o644, owner))
 
 
-def folder_like(host: EtcdHost, sibling: EtcdHost, binary: str) -> Iterator[Item]:
-    """Give a binary's new directory to a process's account if the sibling's is, because of data and logs."""
-    folder = str(PurePosixPath(binary).parent)
+def binaries_like(host: EtcdHost, sibling: EtcdHost, binaries: Mapping[str, str]) -> Iterator[Item]:
+    """Yield the uploaded binaries and their new directories, owned like the sibling's."""
+    for path, digest in binaries.items():
+        upload = f"{host.data_dir.home}/{TARBALL_DIR}/{digest}"
+        yield installer.binary(upload, path, host.shell.uid, _owner_like(host, sibling, path))
+    for folder in takewhile(
+        lambda path: not exists(host, path), map(str, PurePosixPath(min(binaries)).parents)
+    ):
+        if owner := _owner_like(host, sibling, folder):
+            yield installer.hand_over(folder, owner)
+
+
+def _owner_like(host: EtcdHost, sibling: EtcdHost, path: str) -> str:
+    """Return the account of the host's etcd if the sibling's process owns a path. Empty if root does."""
     uid = sibling.etcd.uid
-    if uid <= 0 or exists(host, folder):
-        return
-    if sibling.files.run(["stat", "-c", "%u", "--", folder]).text.strip() == str(uid):
-        yield installer.hand_over(folder, host.shell.uid if uid == sibling.shell.uid else uid)
+    if uid <= 0 or sibling.files.run(["stat", "-c", "%u", "--", path]).text.strip() != str(uid):
+        return ""
+    if uid != sibling.shell.uid:
+        return str(uid)
+    return f"{host.shell.uid}:{int(checked(host.shell.run(['id', '-g']), host.name).text)}"
 
 
 def missing_binaries(host: EtcdHost, siblings: Sequence[EtcdHost], program: str) -> dict[str, str]:
@@ -110,8 +123,10 @@ def missing_binaries(host: EtcdHost, siblings: Sequence[EtcdHost], program: str)
         )
     if origin != "plain" or not _BINARY.fullmatch(program):
         raise NodeError(problem, "the membership has not been changed")
-    if host.shell.run(["uname", "-m"]).text != first.shell.run(["uname", "-m"]).text:
-        raise NodeError(problem, "the hosts have different CPU architectures")
+    ours, theirs = (sanitize(each.shell.run(["uname", "-m"]).text.strip(), 40) for each in (host, first))
+    if ours != theirs:
+        hint = f"the CPU architectures differ, so install the same version for {ours} instead of {theirs}"
+        raise NodeError(problem, hint)
     # etcd comes last, so that an interrupted installation is repeated.
     for path in (f"{program}ctl", f"{program}utl", program):
         digests = [sibling.files.sha256(path) for sibling in siblings]

@@ -91,10 +91,12 @@ class Provisioning:
     # -- hosts that run members ----------------------------------------------------------------------
 
     def siblings(self, other: EtcdHost) -> list[EtcdHost]:
-        """Return the other hosts that run members, sorted with the most common service manager first."""
+        """Return the other hosts that run members: running ones first, then by the most common manager."""
         hosts = [h for h in self._hosts().values() if h is not other and h.etcd.peer_urls and not h.available]
         kinds = Counter(host.etcd.manager for host in hosts)
-        return sorted(hosts, key=lambda host: -kinds[host.etcd.manager])
+        return sorted(
+            hosts, key=lambda host: (not host.latest.run_state.has_process, -kinds[host.etcd.manager])
+        )
 
     def sibling(self, other: EtcdHost) -> EtcdHost:
         """Return a host to use as the template for `other`. Raises ProviderError if there is none."""
@@ -122,8 +124,7 @@ class Provisioning:
             unseen += (f"; {h.name}: {PACKAGE_HINT}" for h in self._hosts().values() if _is_unconfigured(h))
             raise ProviderError(
                 f"{self._name}: {summary}, {count} needed{''.join(unseen)}",
-                f"add hosts to `hosts` or --ssh, "
-                f"or use {Option('peer_urls')} for an etcd that you start manually",
+                f"name any host that ssh can reach in {Option('node')}",
             )
         return free[:count]
 

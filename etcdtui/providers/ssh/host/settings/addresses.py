@@ -91,7 +91,8 @@ def member_name(host: str, members: dict[str, str], taken: set[str]) -> str:
         members: member names by node.
         taken: names that are already in use.
     """
-    if all(node == name for node, name in members.items()) and host not in taken:
+    is_like_others = parse_ip(host) is None or all(map(parse_ip, members))
+    if is_like_others and all(node == name for node, name in members.items()) and host not in taken:
         return host
     numbered = [m for name in members.values() if (m := re.fullmatch(r"(.*?)(\d+)", name))]
     stems = {m.group(1) for m in numbered}
