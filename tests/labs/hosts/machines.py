@@ -29,6 +29,22 @@ CGROUPS = tuple(
 """The cgroup hierarchies in which systemd tracks its units."""
 _PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
 _INTO = 'for group in $0; do echo $$ > "$group/cgroup.procs" || exit 1; done; exec "$@"'
+_POWER_SUPPLY = r"""
+pid_file=$1 groups=$2 links=$3 into=$4; shift 4
+attach() {
+    for link in $links; do
+        for _ in $(seq 300); do ip link set "${link%:*}" master "${link#*:}" up && break; sleep 0.1; done
+    done 2>/dev/null
+}
+while :; do
+    sh -c 'echo $$ > "$0"; exec "$@"' "$pid_file" sh -c "$into" "$groups" "$@"
+    [ $? = 133 ] || exit
+    for link in $links; do ip link delete "${link%:*}"; done 2>/dev/null
+    find $groups -mindepth 1 -depth -type d -delete
+    attach &
+done
+"""
+"""Runs systemd-nspawn, and again whenever that exits with 133, because its machine has rebooted itself."""
 
 
 def sh(*argv: str, check: bool = True) -> str:
@@ -137,12 +153,14 @@ class Machine:
         return [root / f"{LAB}-{self.name}" for root in CGROUPS]
 
     def boot(self) -> None:
-        """Start the machine without waiting for it to boot."""
+        """Start the machine without waiting for it to boot. Each boot has a new boot ID."""
         for group in self.cgroups:
             group.mkdir(exist_ok=True)
         first, *others = self.nics
+        links = (f"{name}:{nic.bridge}" for name, nic in zip(self._interfaces(), self.nics, strict=True))
         argv = [
-            "sh", "-c", _INTO, " ".join(map(str, self.cgroups)),
+            "sh", "-c", _POWER_SUPPLY, "sh", str(self.home / "pid"), " ".join(map(str, self.cgroups)),
+            " ".join(links), _INTO,
             "systemd-nspawn", "-q", "-D", str(self.root), "--boot", f"--network-bridge={first.bridge}",
             "--register=no", "--keep-unit", f"--machine={LAB}-{self.name}", "--console=pipe",
             "--system-call-filter=@keyring",  # required by docker
@@ -150,10 +168,10 @@ class Machine:
             *(f"--bind={self.home}/volumes{path}:{path}" for path in self.volumes),
         ]  # fmt: skip
         with (self.home / "console.log").open("ab") as log:
-            nspawn = subprocess.Popen(
+            supply = subprocess.Popen(
                 argv, stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True
             )
-        (self.home / "pid").write_text(str(nspawn.pid))
+        (self.home / "supply").write_text(str(supply.pid))
 
     def connect(self, timeout: float = 15) -> None:
         """Wait for the machine's interfaces and attach them to their bridges."""
@@ -170,8 +188,11 @@ class Machine:
     @property
     def pid(self) -> int | None:
         """The PID of systemd-nspawn, or None if the machine is not running."""
+        return self._pid_in("pid")
+
+    def _pid_in(self, file: str) -> int | None:
         try:
-            pid = int((self.home / "pid").read_text())
+            pid = int((self.home / file).read_text())
             command = Path(f"/proc/{pid}/cmdline").read_bytes()
         except OSError, ValueError:
             return None
@@ -230,7 +251,7 @@ class Machine:
     def power(self, on: bool, timeout: float = 15) -> None:
         """Cut the power (SIGKILL to all processes), or boot again with the existing disk."""
         if on:
-            if self.pid is None:
+            if self.pid is None and self._pid_in("supply") is None:
                 self.boot()
                 self.connect()
             return
@@ -243,6 +264,10 @@ class Machine:
         self._end([signal.SIGTERM, signal.SIGKILL], 5)
 
     def _end(self, signals: Sequence[int], timeout: float) -> None:
+        if supply := self._pid_in("supply"):
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(supply, signal.SIGKILL)
+            wait_until(lambda: self._pid_in("supply") is None, scaled_timeout(timeout), 0.01)
         for number in signals:
             pid = self.pid
             if pid is None:
