@@ -11,9 +11,10 @@ from tests.support.tools import etcd
 from tests.support.waiting import wait_until
 
 FOLDER = "/tmp/etcd"
+LASTING_FOLDER = "/srv/etcd"
 CLIENT_TLS = f"--cacert={FOLDER}/ca.crt --cert={FOLDER}/member.crt --key={FOLDER}/member.key"
 _REMOVE = f"""
-rm -rf {FOLDER} /srv/copy* /tmp/planted* /root/.local /etc/systemd/system/kv*.service /opt/kv
+rm -rf {FOLDER} {LASTING_FOLDER} /srv/copy* /tmp/planted* /root/.local /etc/systemd/system/kv*.service /opt/kv
 systemctl daemon-reload
 """
 
@@ -24,6 +25,7 @@ class ByHand:
     def __init__(self, lab):
         self.lab = lab
         self.scheme = "http"
+        self.folder = FOLDER
         self.authority = Authority("etcd-ca")
 
     def clear(self):
@@ -34,27 +36,33 @@ class ByHand:
         with ThreadPoolExecutor() as pool:
             list(pool.map(clear, (*self.lab.nodes, self.lab.spare)))
 
-    def up(self, *, tls=False):
+    def up(self, *, tls=False, folder=FOLDER):
+        self.folder = folder
         self.scheme = "https" if tls else "http"
         for machine in self.lab.nodes:
-            machine.run("mkdir", FOLDER)
+            machine.run("mkdir", self.folder)
             for tool in ("etcd", "etcdctl"):
-                shutil.copy(etcd("", tool), f"/proc/{machine.init()}/root{FOLDER}/{tool}")
+                shutil.copy(etcd("", tool), f"/proc/{machine.init()}/root{self.folder}/{tool}")
             certificate, key = self.authority.issue(names=(inner(machine),))
             for name, text in (
                 ("ca.crt", self.authority.pem),
                 ("member.crt", certificate),
                 ("member.key", key),
             ):
-                machine.run("sh", "-c", f"cat > {FOLDER}/{name}", stdin=text.decode())
-            machine.run("chown", "-R", "op:", FOLDER)
+                machine.run("sh", "-c", f"cat > {self.folder}/{name}", stdin=text.decode())
+            machine.run("chown", "-R", "op:", self.folder)
 
         self.start("n1", "n2", "n3")
         self.until_ctl("n1", "put", "/kept", "yes")
         self.assert_whole()
         # A new cluster needs a few seconds to store its version, by which a binary is chosen.
         for machine in self.lab.nodes:
-            grep = ("grep", "-ac", r"clusterVersion3\.[1-9]", f"{FOLDER}/{machine.name}.etcd/member/snap/db")
+            grep = (
+                "grep",
+                "-ac",
+                r"clusterVersion3\.[1-9]",
+                f"{self.folder}/{machine.name}.etcd/member/snap/db",
+            )
             wait_until(
                 lambda m=machine, grep=grep: m.run(*grep, check=False).strip() != "0", "a version", 30, 0.2
             )
@@ -69,13 +77,17 @@ class ByHand:
             f"--initial-cluster {peers} --initial-cluster-token {token}",
         ]
         for side in ("", "peer-") if self.scheme == "https" else ():
-            flags.append(f"--{side}cert-file {FOLDER}/member.crt --{side}key-file {FOLDER}/member.key")
-            flags.append(f"--{side}trusted-ca-file {FOLDER}/ca.crt --{side}client-cert-auth")
+            flags.append(
+                f"--{side}cert-file {self.folder}/member.crt --{side}key-file {self.folder}/member.key"
+            )
+            flags.append(f"--{side}trusted-ca-file {self.folder}/ca.crt --{side}client-cert-auth")
         return " ".join(flags)
 
     def start(self, *names, **cluster):
         for name in names:
-            line = f"cd {FOLDER}; setsid ./etcd {self.flags(name, **cluster)} >/dev/null 2>&1 </dev/null &"
+            line = (
+                f"cd {self.folder}; setsid ./etcd {self.flags(name, **cluster)} >/dev/null 2>&1 </dev/null &"
+            )
             self.lab[name].run("runuser", "-u", "op", "--", "sh", "-c", line)
 
     def kill(self, *names):
@@ -92,8 +104,8 @@ class ByHand:
 
     def until_ctl(self, name, *words):
         machine = self.lab[name]
-        tls = CLIENT_TLS.split() if self.scheme == "https" else []
-        argv = (f"{FOLDER}/etcdctl", f"--endpoints={self.scheme}://{inner(machine)}:2379", *tls, *words)
+        tls = CLIENT_TLS.replace(FOLDER, self.folder).split() if self.scheme == "https" else []
+        argv = (f"{self.folder}/etcdctl", f"--endpoints={self.scheme}://{inner(machine)}:2379", *tls, *words)
         return wait_until(lambda: machine.run(*argv, check=False), f"{name} serves {words}", 60, 0.2)
 
     def make_leader(self, name):
