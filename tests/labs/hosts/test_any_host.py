@@ -9,15 +9,14 @@ import pytest
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
 from tests.cli.command import Cli, one_line
-from tests.labs.hosts import by_hand as walkthrough
 from tests.labs.hosts.bare import inner
+from tests.labs.hosts.by_hand import LASTING_FOLDER as FOLDER
 from tests.labs.hosts.lab import here
 from tests.support.tmux import Console
 from tests.support.writer import Writer
 
 pytestmark = pytest.mark.timeout(340)
 
-FOLDER = "/home/op/etcd"
 PROFILE = """\
 profiles:
   prod:  # the shop
@@ -28,13 +27,6 @@ profiles:
       - n2
       - n3
 """
-
-
-@pytest.fixture
-def cluster_by_hand(by_hand, monkeypatch):
-    monkeypatch.setattr(walkthrough, "FOLDER", FOLDER)
-    monkeypatch.setattr(walkthrough, "CLIENT_TLS", walkthrough.CLIENT_TLS.replace("/tmp/etcd", FOLDER))
-    return by_hand
 
 
 @pytest.fixture
@@ -64,9 +56,9 @@ def succeeds(result):
     return " ".join(result.stdout.split())
 
 
-def test_leader_moves_to_a_blank_host_that_takes_its_place_in_the_profile(lab, cluster_by_hand, cli):
-    cluster_by_hand.up()
-    cluster_by_hand.make_leader("n3")
+def test_leader_moves_to_a_blank_host_that_takes_its_place_in_the_profile(lab, by_hand, cli):
+    by_hand.up(folder=FOLDER)
+    by_hand.make_leader("n3")
     file = cli.config(PROFILE)
 
     succeeds(cli("replace-member", "n3", "prod", "--node", "n4", "--dry-run"))
@@ -74,17 +66,17 @@ def test_leader_moves_to_a_blank_host_that_takes_its_place_in_the_profile(lab, c
     with under_writer(lab, "n1", "n2", "n4"):
         report = succeeds(cli("replace-member", "n3", "prod", "--node", "n4", "--yes"))
 
-    assert members(cluster_by_hand) == ["n1", "n2", "n4"]
+    assert members(by_hand) == ["n1", "n2", "n4"]
     assert file.read_text() == PROFILE.replace("n3", "n4")
     assert f"with http://{inner(lab.spare)}:2379 in the endpoints of your clients" in report
-    assert not cluster_by_hand.command("n3")
-    owners = cluster_by_hand.sh("n4", f"cd {FOLDER}; stat -c %U:%G . etcd etcdctl /proc/$(pidof etcd)")
+    assert not by_hand.command("n3")
+    owners = by_hand.sh("n4", f"cd {FOLDER}; stat -c %U:%G . etcd etcdctl /proc/$(pidof etcd)")
     assert set(owners.split()) == {"op:op"}
 
 
 @pytest.mark.long
-def test_unusable_hosts_are_refused_in_one_line(lab, cluster_by_hand, cli):
-    cluster_by_hand.up()
+def test_unusable_hosts_are_refused_in_one_line(lab, by_hand, cli):
+    by_hand.up(folder=FOLDER)
     file = cli.config(PROFILE)
     with (cli.root / "home/.ssh/config").open("a") as config:
         config.write(f"Host twin\n HostName {inner(lab['n2'])}\n User op\n ProxyJump jump\n")
@@ -99,39 +91,39 @@ def test_unusable_hosts_are_refused_in_one_line(lab, cluster_by_hand, cli):
     assert "cannot log in: ghost@n4" in refusal("ghost@n4")
     assert "twin is the host n2, which already runs the member n2" in refusal("twin")
 
-    cluster_by_hand.sh("n4", f"install -d -o op {FOLDER}; cp /usr/bin/etcd {FOLDER}")
-    cluster_by_hand.start("n4", members=("n4",), token="other")
+    by_hand.sh("n4", f"install -d -o op {FOLDER}; cp /usr/bin/etcd {FOLDER}")
+    by_hand.start("n4", members=("n4",), token="other")
     assert "n4 already has an etcd: member n4" in refusal("n4")
-    cluster_by_hand.kill("n4")
+    by_hand.kill("n4")
     assert "holds the data of another etcd" in refusal("n4")
 
-    assert (file.read_text(), members(cluster_by_hand)) == (PROFILE, ["n1", "n2", "n3"])
+    assert (file.read_text(), members(by_hand)) == (PROFILE, ["n1", "n2", "n3"])
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("step", ["prepare n4", "compare the members"])
-def test_interrupted_move_is_resumed_without_a_profile(lab, cluster_by_hand, cli, step):
-    cluster_by_hand.up()
-    target = ("--ssh", "n1" if step == "prepare n4" else "n1,n2,n3", "--timeout", "15")
+@pytest.mark.parametrize(("named", "step"), [("n1", "added n4 as a learner"), ("n1,n2,n3", "promoted n4")])
+def test_interrupted_move_is_resumed_without_a_profile(lab, by_hand, cli, named, step):
+    by_hand.up(folder=FOLDER)
+    target = ("--ssh", named, "--timeout", "15")
     argv = [sys.executable, "-m", "etcdtui", "replace-member", "n3", *target, "--node", "op@n4", "--yes"]
 
     with under_writer(lab, "n1", "n2", "n4"):
         with subprocess.Popen(argv, env=cli.environ(), stdout=subprocess.PIPE, text=True) as process:
             assert any(step in line for line in process.stdout)
             process.send_signal(signal.SIGKILL)
-        assert len(members(cluster_by_hand)) == 4
+        assert len(members(by_hand)) == 4
         # The lock of a killed console would take 15 s to expire.
-        cluster_by_hand.until_ctl("n1", "del", "/etcdtui/lock")
+        by_hand.until_ctl("n1", "del", "/etcdtui/lock")
         succeeds(cli("resume", *target, "--yes"))
-    assert members(cluster_by_hand) == ["n1", "n2", "n4"]
+    assert members(by_hand) == ["n1", "n2", "n4"]
 
 
 @pytest.mark.long
-def test_lost_host_of_a_tls_cluster_is_replaced_by_a_saved_plan(lab, cluster_by_hand, cli, tmp_path):
-    cluster_by_hand.up(tls=True)
+def test_lost_host_of_a_tls_cluster_is_replaced_by_a_saved_plan(lab, by_hand, cli, tmp_path):
+    by_hand.up(tls=True, folder=FOLDER)
     key = tmp_path / "ca-key.pem"
     key.write_bytes(
-        cluster_by_hand.authority.key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
+        by_hand.authority.key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
     )
     key.chmod(0o600)
     files = f"{{ca: {FOLDER}/ca.crt, cert: {FOLDER}/member.crt, key: {FOLDER}/member.key}}"
@@ -143,16 +135,16 @@ def test_lost_host_of_a_tls_cluster_is_replaced_by_a_saved_plan(lab, cluster_by_
         succeeds(cli("run", str(tmp_path / "plan.json"), "prod", "--yes"))
         assert "3 of 3 voters healthy" in succeeds(cli("status", "prod"))
     assert "discover: true" in file.read_text()
-    assert members(cluster_by_hand, "n4") == ["n1", "n2", "n4"]
+    assert members(by_hand, "n4") == ["n1", "n2", "n4"]
 
 
 @pytest.mark.long
-def test_console_takes_the_name_of_a_host_in_its_forms(lab, cluster_by_hand, cli, tmp_path):
-    cluster_by_hand.up()
+def test_console_takes_the_name_of_a_host_in_its_forms(lab, by_hand, cli, tmp_path):
+    by_hand.up(folder=FOLDER)
     file = cli.config(PROFILE)
 
     def see(text):
-        console.wait_for(text, 120)
+        console.wait_for(text, 60)
         print(console.picture)
 
     console = Console(tmp_path, "grow", ["launch", "prod"], cli.environ(), (80, 24))
@@ -161,13 +153,13 @@ def test_console_takes_the_name_of_a_host_in_its_forms(lab, cluster_by_hand, cli
         console.press("a")
         see("Enter: review")
         console.press("n44", "Enter")
-        see("cannot log in")
+        see("(?s)cannot log in.*Enter: review")
         console.press("End", "BSpace", "BSpace", "BSpace", "n4", "Enter")
         see("y: run")
         console.press("Escape")
+        see("c health")
         assert file.read_text() == PROFILE
 
-        see("3 of 3 voters healthy")
         console.press("S")
         see("Enter: review")
         console.press("4", "Tab", "op@n4", "Enter")

@@ -173,7 +173,7 @@ def _reason(state: ClusterState, row: EndpointRow) -> str:
 SCALE = Action(
     **shortcut("scale"),
     help="Add or remove members, one at a time, until the cluster has this number of voters",
-    examples=("scale 5 prod", "scale 5 prod --node etcd-d,etcd-e"),
+    examples=("scale 5 prod", "scale 3 prod --node n2,n3"),
     scope=Scope.CLUSTER,
     plan=plan_scale,
     fields=ScaleOptions.fields,
