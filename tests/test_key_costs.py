@@ -18,7 +18,6 @@ from etcdtui.config.load import load
 from etcdtui.config.profiles import UiSettings
 from etcdtui.ops.engine import lock, preconditions
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.providers import moment
 from etcdtui.providers.factory import open_provider
 from etcdtui.providers.offline import data_dir
 from etcdtui.providers.ssh import provider
@@ -27,23 +26,25 @@ from tests.released.hosts import ADDRESSES, NAMESPACES, isolated
 from tests.support.consoles import READ_TIMEOUT
 from tests.support.waiting import wait_until
 
-KINDS = ("full probes", "inspections", "other commands", "requests to etcd", "round trips in a row")
+KINDS = ("full probes", "inspections", "commands", "requests to etcd", "round trips in a row")
 LIMITS = {
-    "c": (1, 1, 10, 3, 0),
-    "c, stopped": (1, 1, 11, 4, 0),
-    "x": (1, 0, 4, 1, 0),
-    "x, y": (1, 0, 3, 6, 8),
-    "s": (1, 1, 2, 2, 2),
-    "s, y": (2, 1, 4, 6, 10),
-    "r": (1, 1, 7, 1, 0),
-    "r, y": (3, 1, 5, 6, 11),
+    "c": (3, 1, 15, 3, 0),
+    "c, stopped": (5, 3, 20, 4, 0),
+    "x": (1, 0, 1, 1, 0),
+    "x, y": (1, 0, 4, 6, 8),
+    "s": (1, 2, 2, 2, 1),
+    "s, y": (3, 2, 8, 6, 10),
+    "r": (2, 2, 6, 1, 1),
+    "r, y": (4, 2, 10, 6, 11),
 }
-"""By `KINDS`. Commands are counted on the member's own host, which gets the most.
+"""By `KINDS`. Commands are counted on the member's own host, which gets the most. A probe or an inspection
+is usually a section of one of them.
 
 The round trips in a row are the commands and requests that the key's own thread sends, to any host.
 """
 RETRIES = (1, 1, 2, 4, 6)
 """Allowed beyond the limits: on a busy machine, a file changes while it is read, or a leader is elected."""
+LISTINGS = (data_dir._LIST, data_dir._LIST_AND_READ)
 REQUEST = re.compile(r"(\S+) (run|start|KV/\w+|Lease/Lease(?:Grant|Revoke)) ?(.*): started")
 
 
@@ -62,20 +63,18 @@ class Requests(logging.Handler):
             return
 
         target, _, script = request.groups()
-        if record.threadName == "MainThread" and script != data_dir._READ.name:
+        sections = script.split("+")
+        # The reads that no hint has covered depend on the files; see `test_data_dir.py`.
+        follows_pointer = sections == [data_dir._READ.name]
+        if record.threadName == "MainThread" and not follows_pointer:
             self.counts["round trips in a row"] += 1
 
         if record.name == "etcdtui.etcd":
             self.counts["requests to etcd"] += 1
-        elif self.address not in target or script == data_dir._READ.name:
-            # The reads that no hint has covered depend on the files; see `test_data_dir.py`.
-            return
-        elif script == "survey.sh":
-            self.counts["full probes"] += 1
-        elif script in (data_dir._LIST.name, data_dir._LIST_AND_READ.name):
-            self.counts["inspections"] += 1
-        else:
-            self.counts["other commands"] += 1
+        elif self.address in target and not follows_pointer and script != "history.sh":
+            self.counts["commands"] += 1
+            self.counts["full probes"] += "survey.sh" in sections
+            self.counts["inspections"] += any(listing.name in sections for listing in LISTINGS)
 
     @contextlib.contextmanager
     def of(self, key):
@@ -87,7 +86,7 @@ class Requests(logging.Handler):
 def count_requests(hosts):
     # No timer expires on a busy machine. This function has a process of its own.
     host.MIN_FULL_PROBE_INTERVAL = host.FULL_PROBE_INTERVAL = math.inf
-    moment.MAX_DURATION = preconditions.REUSE_PERIOD = math.inf
+    preconditions.REUSE_PERIOD = math.inf
     provider.PROBE_WAIT = 60
     lock.boottime = lambda: 100.0
 

@@ -20,6 +20,7 @@ from etcdtui.etcd.errors import explain
 from etcdtui.etcd.rpc.client import GrpcConnection
 from etcdtui.etcd.rpc.metrics import MetricsConnection
 from etcdtui.providers.kube.connection import api, port_forward, websocket
+from etcdtui.providers.ssh.connection.commands.batch import Batch
 from etcdtui.providers.ssh.connection.commands.shell import CommandLost, Shell, ShellWatch
 from etcdtui.providers.ssh.connection.commands.sudo import logged_name
 
@@ -95,13 +96,20 @@ class Reads:
         return read == self._disturbed and self._fault is Fault.FAILS
 
     def _intercept_commands(self):
-        def command(original, shell, argv, *args, **kwargs):
-            subject = logged_name(argv)
-            if subject == "cat":
-                subject += f" {Path(argv[-1]).name}"
+        def disturbed(shell, argv):
+            subject = _subject_of(argv)
             timeout = CommandLost(subject, " was sent but timed out", "")
             fails = self._fails(Kind.COMMAND, shell.connection.hop.host, subject, timeout=timeout)
-            return original(shell, _FAILING_COMMAND if fails else argv, *args, **kwargs)
+            return _FAILING_COMMAND if fails else argv
+
+        def command(original, shell, argv, *args, **kwargs):
+            return original(shell, disturbed(shell, argv), *args, **kwargs)
+
+        def sections(original, batch, shell, commands, **kwargs):
+            """A section is the same read as its command alone, so that no second attempt hides its fault."""
+            if len(commands) > 1:
+                commands = [each._replace(argv=tuple(disturbed(shell, each.argv))) for each in commands]
+            original(batch, shell, commands, **kwargs)
 
         def probe(original, watch, timeout):
             if self._fails(Kind.COMMAND, watch._connection.hop.host, f"repeated {watch._logged_name}"):
@@ -110,6 +118,7 @@ class Reads:
 
         for name in ("run", "lines", "stream", "start"):
             _wrap(Shell, name, command)
+        _wrap(Batch, "__init__", sections)
         _wrap(ShellWatch, "ask", probe)
 
     def _intercept_requests(self):
@@ -182,6 +191,16 @@ class Reads:
             return
         if self._fails(Kind.RECORD, "", str(path.relative_to(self._state_dir))):
             raise OSError(errno.EIO, os.strerror(errno.EIO))
+
+
+def _subject_of(argv):
+    """Name a command alike with and without sudo, and each script of sections by its first one."""
+    subject = logged_name(argv).removeprefix("sudo ")
+    if "+" in subject:
+        return f"the whole script that begins with {subject.partition('+')[0]}"
+    if subject == "cat" or subject.startswith("ssh.host.usual_files"):
+        return f"file {Path(argv[-1]).name}"
+    return subject
 
 
 def _wrap(owner, name, wrapper):

@@ -19,6 +19,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.executors import Scan
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.providers.base import Provider
+from etcdtui.providers.survey import Section, Surveys, surveyed
 from etcdtui.user_files import user_path
 
 
@@ -51,6 +52,11 @@ class Request:
     """If an interrupted plan is planned again: the IDs of the members that it was to remove."""
     reviewed: tuple[Step, ...] = ()
     """If a saved or interrupted plan is planned again: its steps. The new plan must not delete more."""
+    surveys: Surveys = field(default_factory=dict)
+
+    def with_surveys(self, surveys: Surveys) -> Request:
+        """Return a request whose planner and checks get these facts, and do not read them again."""
+        return replace(self, provider=surveyed(self.provider, surveys), surveys=surveys)
 
 
 class Kind(StrEnum):
@@ -196,10 +202,6 @@ class WordList(NamedTuple):
     """Whether a word may be the value of the flag before it."""
 
 
-Reads = dict[str, Callable[[], object]]
-"""Reads from hosts by their description, such as ``the data of n1``."""
-
-
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Action:
     """An operation that is available as a key in the console and as a command on the command line."""
@@ -239,10 +241,8 @@ class Action:
     reach: Reach = Reach.NONE
     locate: Callable[[Request], bool] | None = None
     """Passes the options that describe the node to the provider. Returns whether a new poll is needed."""
-    read_ahead: Callable[[Provider, ClusterState, Node | None], Reads | None] | None = None
-    """Returns the reads that its checks will ask hosts for, so that they start together; None for none."""
-    reads_pod_ahead: bool = False
-    """Whether its checks read the pod and the volume of its node, so that both reads start together."""
+    survey: Section = Section.NONE
+    """What its checks need to know about the host of its node. Without a survey, each check reads itself."""
     needs_data_check: bool = False
     """Whether its source of data depends on `ClusterState.data_loss`."""
     takes_old_member: bool = False

@@ -22,6 +22,7 @@ from etcdtui.ops.engine.cancelling import down_after
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.providers.base import Provider
+from etcdtui.providers.survey import Surveys
 
 REUSE_PERIOD = 10.0
 """Seconds for which the answers of a slow precondition count as fresh."""
@@ -276,6 +277,13 @@ class RunningChecks:
         self._table = table
         self._facts_of = facts_of
         self._passed_at: dict[Precondition, float | None] = dict.fromkeys(table, reviewed_at)
+        self.surveys: Surveys = {}
+        """Those of the review, if this process has made it."""
+
+    def forget(self) -> None:
+        """Ask all preconditions again that are due, because a node has changed since they passed."""
+        self._passed_at = dict.fromkeys(self._table)
+        self.surveys = {}
 
     def ask_nodes(self, plan: Plan, index: int, state: ClusterState) -> Evaluation:
         """Ask the preconditions that read the nodes and are due before a step."""

@@ -403,6 +403,14 @@ def stored_ids(files: DataFiles) -> tuple[int, int]:
     return 0, 0
 
 
+def ids_at_start(head: bytes) -> tuple[int, int]:
+    """Like `stored_ids`, from the first bytes of a WAL file."""
+    block = head.ljust(BLOCK, b"\0")
+    with suppress(TypeError, *DAMAGED):
+        return read_ids(File(lambda parts: [block for _ in parts], "the WAL", BLOCK))
+    return 0, 0
+
+
 def is_blank(files: DataFiles) -> bool:
     """Return whether there is nothing to salvage: at most the keyless database of a failed start."""
     sizes = {name: size for name, (size, _) in files.list().items() if size}
@@ -603,9 +611,11 @@ class ShellFiles:
         self._can_compress = True
         """False once a compressed read has failed, so that the other reads need no second round trip."""
         self.clock_offset: float | None = None
+        self.since: float | None = None
+        """If `run` returns the results of an earlier script: a Unix time before that was sent."""
 
     def list(self) -> Mapping[str, tuple[int, int]]:
-        asked_at = time.time()
+        asked_at = self.since or time.time()
         return self._parse_listing(self._run(script(_LIST, self.path, self._wal)), asked_at)
 
     def _parse_listing(self, output: bytes, asked_at: float) -> Mapping[str, tuple[int, int]]:
@@ -684,6 +694,7 @@ class HintedFiles(ShellFiles):
 
     def __init__(self, files: ShellFiles, hints: Sequence[FilePart]) -> None:
         super().__init__(files.path, files._run, files._wal)
+        self.since = files.since
         self._hints = hints
         self._contents: dict[FilePart, bytes] = {}
         self._needed: list[FilePart] = []
@@ -699,7 +710,7 @@ class HintedFiles(ShellFiles):
         for name, parts in groupby(self._hints, key=lambda part: part.name):
             operands.append(f"if={self._path(name)}")
             operands += [_dd_operands(part.first, part.blocks) for part in parts]
-        asked_at = time.time()
+        asked_at = self.since or time.time()
         output = self._run(script(_LIST_AND_READ, self.path, self._wal, *operands))
         listing, _, contents = output.partition(b"\0")
 

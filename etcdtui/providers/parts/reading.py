@@ -27,6 +27,7 @@ if TYPE_CHECKING:
     from etcdtui.providers.inspection import NodeAccess
     from etcdtui.providers.offline.data_dir import StoredData
     from etcdtui.providers.settings.node_config import NodeConfig
+    from etcdtui.providers.survey import NodeSurvey, Section
 
 
 class NodeSearch(Enum):
@@ -219,6 +220,8 @@ class Inspector(NamedTuple):
     """Whether `inspect_data` creates a pod to read a stopped node, which is too much for a mere check."""
     inspect_in_place: Callable[[str], StoredData] | None = None
     """Like `inspect_data`, but fails instead of creating that pod."""
+    start_obstacle: Callable[[str], str] | None = None
+    """Why the unit, container or command of a running etcd would not start again; empty if it would."""
     comebacks: Callable[[Sequence[str], ClusterState], Mapping[str, Comeback]] | None = None
     """Whether each of these nodes would come back after a stop. A failed read is part of the answer."""
     polled_comebacks: Callable[[Sequence[str], ClusterState], Mapping[str, Comeback]] | None = None
@@ -230,6 +233,8 @@ class Inspector(NamedTuple):
     pods: Callable[[], Mapping[str, Pod]] | None = None
     """Kubernetes' own account of all pods, by node. Raises ProviderError."""
     find_leftovers: FindLeftovers | None = None
+    survey: Callable[[str, Section], NodeSurvey | None] | None = None
+    """Several of these reads in one round trip; see `take_surveys`."""
     unlocked_nodes: Callable[[], frozenset[str]] = frozenset
     """The nodes on which more can be read since sudo has accepted a password. Never prompts."""
 

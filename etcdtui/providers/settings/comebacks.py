@@ -17,11 +17,11 @@ def read_comebacks(
     provider: Provider,
     names: Sequence[str],
     state: ClusterState,
-    *,
-    start_obstacle: Callable[[str], str],
-    storage: Callable[[str], NodeStorage] = lambda _: NodeStorage(),
+    start_obstacle: Callable[[str], str] | None = None,
 ) -> Mapping[str, Comeback]:
-    """See `host_comeback` for `start_obstacle`. Both functions take a node, and may raise ProviderError."""
+    start_obstacle = start_obstacle or provider.inspector.start_obstacle or (lambda _: "")
+    storage = provider.inspector.node_storage or (lambda _: NodeStorage())
+
     answers: dict[str, Comeback] = {}
     running: dict[str, EndpointRow] = {}
     for name in names:

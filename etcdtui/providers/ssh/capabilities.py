@@ -66,7 +66,6 @@ lazy from etcdtui.providers.ssh.host.settings.addresses import host_addresses
 lazy from etcdtui.providers.ssh.host.settings.node_config import read_config, read_launch, read_next_settings
 lazy from etcdtui.providers.ssh.host.settings.recreate import recreate_steps
 lazy from etcdtui.providers.ssh.host.settings.trial_start import try_settings
-lazy from etcdtui.providers.ssh.host.shared_reads import read_shared
 lazy from etcdtui.providers.ssh.host.tls.certificates import sign
 lazy from etcdtui.providers.ssh.host_list import plan_add_host, plan_drop_host, take_hosts
 lazy from etcdtui.providers.ssh.host_setup import Setup
@@ -76,7 +75,9 @@ lazy from etcdtui.providers.ssh.stopped.given import locate
 lazy from etcdtui.providers.ssh.stopped.last_use import read_last_use
 lazy from etcdtui.providers.ssh.stopped.replacing import locate_replaced
 lazy from etcdtui.providers.ssh.stopped.saving import plan_save_command, proposal_of
+lazy from etcdtui.providers.ssh.survey import survey
 lazy from etcdtui.providers.ssh.this_host import require_root
+lazy from etcdtui.providers.survey import NodeSurvey, Section
 lazy from etcdtui.providers.tools import Work
 
 
@@ -126,8 +127,10 @@ class _Part:
         return host
 
     def _control_plane(self, node: str) -> ControlPlane:
-        urls = (url for host in self.hosts().values() for url in host.etcd.client_urls)
-        return ControlPlane(self._host(node), urls)
+        return ControlPlane(self._host(node), self._client_urls())
+
+    def _client_urls(self) -> list[str]:
+        return [url for host in self.hosts().values() for url in host.etcd.client_urls]
 
     def _restore(self, snapshot: str, nodes: Mapping[str, str], token: str, bump: int) -> Restore:
         return Restore(
@@ -155,11 +158,12 @@ class SshReading(_Part):
     log_from = _delegate(lambda host: host.log.since)
     log_follow = _delegate(lambda host: host.log.follow)
     inspect_data = _delegate(lambda host: host.data_dir.inspect)
+    start_obstacle = _delegate(lambda host: host.service.start_obstacle)
     running_settings = _delegate(lambda host: host.reconfiguration.running)
 
     def node_config(self, node: str) -> NodeConfig:
         with (host := self._host(node)).shell.series():
-            return read_shared(host, "config", lambda: read_config(host))
+            return read_config(host)
 
     def unlocked_nodes(self) -> frozenset[str]:
         shells = {name: host.shell for name, host in self.hosts().items()}
@@ -183,7 +187,10 @@ class SshReading(_Part):
         return try_settings(self._host(node), changes)
 
     def dependents(self, node: str) -> tuple[Dependent, ...]:
-        return read_shared(self._host(node), "dependents", self._control_plane(node).dependents)
+        return self._control_plane(node).dependents()
+
+    def survey(self, node: str, sections: Section) -> NodeSurvey | None:
+        return survey(self._host(node), sections, self._client_urls())
 
     def api_client(self, node: str) -> ApiClient | None:
         return self._control_plane(node).api_client()

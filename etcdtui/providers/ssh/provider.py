@@ -48,8 +48,8 @@ from etcdtui.providers.ssh.stopped.background import StoppedMembers
 from etcdtui.tasks import Tasks
 lazy from etcdtui.model.findings.hosts import drift
 lazy from etcdtui.providers.certs.layout import TlsLayout
+lazy from etcdtui.providers.settings.comebacks import read_comebacks
 lazy from etcdtui.providers.ssh import peers, this_host
-lazy from etcdtui.providers.ssh.comebacks import host_comebacks
 lazy from etcdtui.providers.ssh.connection.connection import Connection
 lazy from etcdtui.providers.ssh.connection.local import LocalConnection
 lazy from etcdtui.providers.ssh.doctor import check_connection
@@ -140,9 +140,11 @@ class SshProvider(Provider, LoggedIn):
             tls_layout=self.tls_layout,
             node_storage=read.node_storage,
             inspect_data=read.inspect_data,
-            comebacks=lambda names, state: host_comebacks(self, self.host, names, state),
+            start_obstacle=read.start_obstacle,
+            comebacks=lambda names, state: read_comebacks(self, names, state),
             dependents=read.dependents,
             api_client=read.api_client,
+            survey=read.survey,
             unlocked_nodes=read.unlocked_nodes,
         )
 

@@ -28,6 +28,7 @@ lazy from etcdtui.ops.shared.copies.reading import CopyReader
 lazy from etcdtui.ops.shared.nodes.data_checks import unmounted
 lazy from etcdtui.providers.offline.data_dir import StoredData
 lazy from etcdtui.providers.offline.raft_log import short_id
+lazy from etcdtui.providers.survey import Surveys
 lazy from etcdtui.runtime.identify import note_process
 
 CHECK_INTERVAL = 300.0
@@ -44,6 +45,12 @@ DISK_TIMEOUT = 10.0
 """Seconds to wait for the data directories if a member is merely down, because its disk may hang."""
 SUSPICION_TIMEOUT = 120.0
 """Seconds to wait for them before a change, or if there are signs of a loss."""
+
+
+def will_read_disks(state: ClusterState) -> bool:
+    """Return whether a check that is not quiet is likely to read the data of all voters."""
+    is_young = any(status.is_leader and status.revision < YOUNG for status in state.answers)
+    return is_young or not all(row.reading.answered for row in voting_rows(state).values())
 
 
 class DataLossWatcher:
@@ -107,8 +114,8 @@ class DataLossWatcher:
         if state.taken_at >= self._valid_from:
             held_before.advance(state, held_before.load(state))
 
-    def check(self, state: ClusterState, depth: Depth) -> DataLoss | None:
-        """Return the loss, and store and publish it. Never raises."""
+    def check(self, state: ClusterState, depth: Depth, surveys: Surveys | None = None) -> DataLoss | None:
+        """Return the loss, and store and publish it. Never raises. Surveyed data is not read again."""
         has_clone = any(row.reading.route is Route.CLONE for row in state.rows)
         if has_clone or sum(status.is_leader for status in state.answers) > 1:
             # Both sides of a split brain accept writes. It has its own finding.
@@ -116,7 +123,7 @@ class DataLossWatcher:
         self._timeout = state.scaled(REQUEST_TIMEOUT)
         if depth == "thorough" or has_other_routes(state):
             note_process(state, self._reader_of)
-        evidence = self._collect(state, depth)
+        evidence = self._collect(state, depth, surveys or {})
         loss = evidence.loss()
         emptied = self._find_emptied(evidence)
         if depth == "planning":
@@ -153,7 +160,7 @@ class DataLossWatcher:
         self._retry_soon()
         return frozenset(names - unmounted(self._provider, names).keys() | unread)
 
-    def _collect(self, state: ClusterState, depth: Depth) -> Evidence:
+    def _collect(self, state: ClusterState, depth: Depth, surveys: Surveys) -> Evidence:
         # Behind a load balancer, a follower may be the only member that responds.
         led = [(row.endpoint, status) for row, status in state.answering if status.leader and row.is_voter]
         url, status = max(led, key=lambda pair: pair[1].is_leader, default=("", None))
@@ -172,7 +179,7 @@ class DataLossWatcher:
         ):
             is_patient = depth == "planning" or absent or evidence.loss()
             timeout = state.scaled(SUSPICION_TIMEOUT if is_patient else DISK_TIMEOUT)
-            disks, unread = split(self._read_disks(state, depth, timeout))
+            disks, unread = split(self._read_disks(state, depth, timeout, surveys))
             silent = {
                 name: why for name, why in unread.items() if not voting_rows(state)[name].reading.answered
             }
@@ -234,7 +241,7 @@ class DataLossWatcher:
         return 0
 
     def _read_disks(
-        self, state: ClusterState, depth: Depth, timeout: float
+        self, state: ClusterState, depth: Depth, timeout: float, surveys: Surveys
     ) -> dict[str, StoredData | Unknown]:
         if not state.nodes:
             return {}
@@ -244,7 +251,9 @@ class DataLossWatcher:
         for name, row in voting_rows(state).items():
             if row.node is None:
                 continue
-            if row.node.unreachable or row.node.run_state is RunState.UNKNOWN:
+            if name in surveys and (data := surveys[name].data) is not None:
+                disks[name] = data
+            elif row.node.unreachable or row.node.run_state is RunState.UNKNOWN:
                 disks[name] = Unknown(row.node.detail or "its node does not respond")
             elif not has_pods or _is_pod_worth_reading(state, row, depth):
                 disks[name] = Unknown(f"no answer within {timeout:g} s")

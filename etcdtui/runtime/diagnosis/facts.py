@@ -16,6 +16,7 @@ from etcdtui.model.observed.facts import CertificateFact, ClusterFacts, Role
 from etcdtui.model.state.events import Severity
 from etcdtui.model.unknown import ABSENT
 from etcdtui.providers.settings.facts import HANDSHAKE_TIMEOUT, read_facts
+from etcdtui.providers.survey import Surveys, surveyed
 from etcdtui.runtime.diagnosis.storage import read_storage
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.runtime.worker import Worker
@@ -77,18 +78,19 @@ class FactsWatcher:
         if has_changed or now - self._checked_at >= HANDSHAKE_INTERVAL:
             self._worker.wake()
 
-    def read(self, state: ClusterState, timeout: float) -> ClusterFacts:
-        """Read all facts now, and return them in full."""
+    def read(self, state: ClusterState, timeout: float, surveys: Surveys | None = None) -> ClusterFacts:
+        """Read all facts that the surveys lack, and return them in full."""
+        provider = surveyed(self._provider, surveys or {})
         self._read_at = self._checked_at = time.monotonic()
         self._read_state = _state_of(state)
         self._reload_credentials()
-        reading = self._session.tasks.submit("storage", lambda: read_storage(self._provider, state))
-        facts = read_facts(self._provider, state, timeout)
+        reading = self._session.tasks.submit("storage", lambda: read_storage(provider, state))
+        facts = read_facts(provider, state, timeout)
         now = time.time()
         if self._facts.certificates and self._facts.valid_since and _has_invalid_certificate(facts, now):
             # Our copy of a CA file on a host or in a Secret is outdated after a CA rotation.
             self._reload_credentials(force=True)
-            facts = read_facts(self._provider, state, timeout)
+            facts = read_facts(provider, state, timeout)
             now = time.time()
         valid_since = None if _has_invalid_certificate(facts, now) else self._facts.valid_since or now
         storage = {} if reading.cancelled() else reading.result()

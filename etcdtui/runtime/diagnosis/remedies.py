@@ -26,6 +26,7 @@ from etcdtui.ops.registry import ACTIONS, actions_for
 from etcdtui.ops.shared.nodes.restart_check import without_trials
 from etcdtui.providers.base import Provider
 from etcdtui.providers.offline.data_dir import DataDamaged
+from etcdtui.providers.survey import Surveys
 from etcdtui.runtime.diagnosis.failed_fixes import FailedFix
 from etcdtui.suggestions import Command, is_plain_word
 from etcdtui.tasks import run_all
@@ -61,9 +62,11 @@ class RemedyPlanner:
         *,
         read_only: bool = False,
         failed: Sequence[FailedFix] = (),
+        surveys: Surveys | None = None,
     ) -> None:
         self._failed = failed
-        self._request = Request(state, _without_helper_pods(provider), None, {}, "diagnose", backups)
+        request = Request(state, _without_helper_pods(provider), None, {}, "diagnose", backups)
+        self._request = request.with_surveys(surveys or {})
         self._actions = {action.id: action for action in actions_for(provider, read_only)}
         self._hint = "" if read_only else provider.observer.reach_hint()
         self._unavailable = (

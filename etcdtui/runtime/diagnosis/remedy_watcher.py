@@ -7,7 +7,6 @@ from etcdtui.errors import OptionNeeded
 from etcdtui.model.cluster import ClusterState, Damage
 from etcdtui.model.findings import findings as polled_findings
 from etcdtui.model.health import Remedy
-from etcdtui.providers.moment import one_moment
 from etcdtui.runtime.diagnosis.remedies import RemedyPlanner, start_obstacles
 from etcdtui.runtime.worker import Worker
 from etcdtui.tasks import Tasks
@@ -58,10 +57,9 @@ class RemedyWatcher:
         state = self._state
         reasons = dict[Remedy, Exception]()
         planner = self._planner(state)
-        with one_moment():
-            for candidates in _candidates(state):
-                planner.first_possible(candidates, reasons)
-            damage = tuple(planner.find_damage(reasons))
+        for candidates in _candidates(state):
+            planner.first_possible(candidates, reasons)
+        damage = tuple(planner.find_damage(reasons))
 
         # The console asks for a missing option.
         refused = {remedy.key for remedy, error in reasons.items() if not isinstance(error, OptionNeeded)}

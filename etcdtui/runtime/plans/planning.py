@@ -45,12 +45,13 @@ from etcdtui.ops.shared.copies.successors import was_replaced_by
 from etcdtui.ops.shared.interrupted.reviewed_inputs import (
     find_unreviewed,
 )
-from etcdtui.ops.shared.nodes.read_ahead import moment_of_review
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.saved_steps import has_same_steps
+from etcdtui.providers.survey import Surveys
 from etcdtui.runtime.diagnosis import held_before
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.runtime.plans.stale import StalePlan
+from etcdtui.runtime.surveys import survey_for_review
 
 
 def _refuse_other_cluster(action: Action, state: ClusterState, row: EndpointRow) -> None:
@@ -86,8 +87,8 @@ class Planning:
         self._lock_verdict: Answer = Pass()
         self._early_checks: dict[str, Future[Answer]] = {}
         """The check of the change lock that began with the last review, by the ID of its plan."""
-        self._reviewed_at: dict[str, float] = {}
-        """The monotonic time of the last review, by the ID of its plan."""
+        self._reviews: dict[str, tuple[float, Surveys]] = {}
+        """The monotonic time and the surveys of the last review, by the ID of its plan."""
 
     def actions(self) -> tuple[Action, ...]:
         return actions_for(self._session.provider, self._session.read_only)
@@ -127,8 +128,7 @@ class Planning:
             if self._locate(action_id, state, current, options):
                 state = self._session.settled(fresh=True)
                 current = current and state.row_by_key(moved(current, state) or current.key)
-            with moment_of_review(self._action(action_id), self._session.provider, state, current):
-                return self._plan(action_id, state, current, options, stale, saved)
+            return self._plan(action_id, state, current, options, stale, saved)
 
         try:
             return retry_during_transition(attempt, self._session)
@@ -176,16 +176,32 @@ class Planning:
             steps = stale.interrupted.all_steps
             request = replace(request, leaving=removed_by(steps), reviewed=() if action.replanned else steps)
 
+        # The plan for a stopped node depends on its data. Any other is shown as a draft during the survey.
+        if action.is_for_down_node:
+            request = self._surveyed(action, request)
         stored = engine_action.options_to_store(action, request)
         plan = replace(draft_plan(action, request), target="" if row is None else row.key, options=stored)
         if stale is not None:
             stale.require_as_reviewed(plan, request)
         report_draft(plan)
+        if not action.is_for_down_node:
+            request = self._surveyed(action, request)
+
         if stale is not None:
             return self.make_safe(stale.replaced_by(plan), request, stale.interrupted, stale.copies)
         if superseded := self._superseded_by(action):
             plan = replace(plan, origin=superseded.id, mode=Mode.REPEATED)
         return self.make_safe(plan, request, None, self.copies(state))
+
+    def _surveyed(self, action: Action, request: Request) -> Request:
+        node = request.row.node if request.row is not None else None
+        if node is None or not action.survey:
+            return request
+        if not (node.run_state.has_ended if action.is_for_down_node else node.run_state.has_process):
+            return request
+
+        self._check_lock_early(request.plan_id)
+        return request.with_surveys(survey_for_review(request.provider, request.state, node, action.survey))
 
     def _with_repairs(self, state: ClusterState) -> ClusterState:
         """Check the data, which can show that a restore or recovery is no longer unfinished."""
@@ -227,17 +243,22 @@ class Planning:
             is_data_checked=action is not None and action.needs_data_check and not plan.mode.continues,
             is_reviewed=is_reviewed,
         )
-        self._check_lock_early(plan)
+        if not only_reads(plan.steps):
+            self._check_lock_early(plan.id)
         plan = make_safe(plan, situation)
-        self._reviewed_at = {plan.id: time.monotonic()}
+        self._reviews = {plan.id: (time.monotonic(), request.surveys)}
         return plan
 
-    def _check_lock_early(self, plan: Plan) -> None:
+    def _check_lock_early(self, plan_id: str) -> None:
         """Read the lock of a remote cluster while the other checks run."""
         session = self._session
-        if self._lock is not None and session.provider.observer.is_remote and not only_reads(plan.steps):
+        if (
+            self._lock is not None
+            and session.provider.observer.is_remote
+            and plan_id not in self._early_checks
+        ):
             check = partial(engine_lock.check_lock, self._lock, session)
-            self._early_checks = {plan.id: session.tasks.submit("lock", check)}
+            self._early_checks = {plan_id: session.tasks.submit("lock", check)}
 
     def _check_lock(self, plan: Plan, lock: ChangeLock) -> Answer:
         """Use the early check only if it has found no obstacle, because that may have gone since."""
@@ -267,7 +288,10 @@ class Planning:
                 unreadable_records=unreadable_records(),
             )
 
-        return RunningChecks(PRECONDITIONS, facts_of, self._reviewed_at.get(plan.id))
+        reviewed_at, surveys = self._reviews.get(plan.id, (None, {}))
+        checks = RunningChecks(PRECONDITIONS, facts_of, reviewed_at)
+        checks.surveys = surveys
+        return checks
 
     def _check_other_console(self, error: EtcdtuiError) -> None:
         """Raise GuardRefused if another console is changing the cluster, which would explain the error.

@@ -38,7 +38,6 @@ from etcdtui.ops.engine.safety.transition import is_down
 from etcdtui.ops.shared.nodes import pods
 from etcdtui.ops.shared.nodes.data_checks import awaits_kubelet, check_start, check_votes
 from etcdtui.ops.shared.nodes.own_etcd import require_own_etcd
-from etcdtui.ops.shared.nodes.read_ahead import reads_for_restart, reads_for_start, reads_for_stop
 from etcdtui.ops.shared.nodes.steps import (
     Pair,
     loss,
@@ -54,6 +53,7 @@ from etcdtui.ops.shortcuts import can_start, shortcut
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import lifecycle_of
 from etcdtui.providers.offline.data_dir import largest
+from etcdtui.providers.survey import FOR_RESTART, FOR_START, FOR_STOP
 from etcdtui.suggestions import Command, is_plain_word
 
 
@@ -195,8 +195,7 @@ START_NODE = Action(
     plan=plan_start_node,
     is_for_down_node=True,
     reach=Reach.OWN_HOST | Reach.ONLY_SERVICES,
-    reads_pod_ahead=True,
-    read_ahead=reads_for_start,
+    survey=FOR_START,
     sets_run_state=True,
 )
 
@@ -232,9 +231,8 @@ STOP_NODE = Action(
     examples=("stop n2 prod --dry-run", "stop n2 prod"),
     scope=Scope.NODE,
     plan=plan_stop_node,
-    read_ahead=reads_for_stop,
+    survey=FOR_STOP,
     reach=Reach.OWN_HOST | Reach.ONLY_SERVICES,
-    reads_pod_ahead=True,
     takes_old_member=True,
     sets_run_state=True,
 )
@@ -278,8 +276,7 @@ RESTART_NODE = Action(
     scope=Scope.NODE,
     plan=plan_restart_node,
     reach=Reach.OWN_HOST | Reach.ONLY_SERVICES,
-    reads_pod_ahead=True,
-    read_ahead=reads_for_restart,
+    survey=FOR_RESTART,
 )
 
 
@@ -371,7 +368,7 @@ KILL_NODE = Action(
     examples=("kill n2 prod",),
     scope=Scope.NODE,
     plan=plan_kill_node,
-    read_ahead=reads_for_stop,
+    survey=FOR_STOP,
     reach=Reach.OWN_HOST | Reach.ONLY_SERVICES,
     takes_old_member=True,
     sets_run_state=True,

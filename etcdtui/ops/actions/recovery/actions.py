@@ -45,7 +45,6 @@ from etcdtui.ops.shared.maintenance import steps as maintenance_steps
 from etcdtui.ops.shared.maintenance.compare import compare_step, count_step
 from etcdtui.ops.shared.nodes import steps as nodes
 from etcdtui.ops.shared.nodes.data_checks import quorum_to_elect, unmounted
-from etcdtui.ops.shared.nodes.read_ahead import reads_for_restore
 from etcdtui.ops.shared.nodes.steps import Pair
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.recovery import steps as recovery_steps
@@ -309,7 +308,6 @@ RESTORE = Action(
     needs_data_check=True,
     goal=Goal.SNAPSHOT,
     pinned_options=same_snapshot,
-    read_ahead=reads_for_restore,
 )
 
 

@@ -88,7 +88,9 @@ def _search(hosts: HostAccess, nodes: Sequence[Node], *, is_thorough: bool) -> d
 def _check_nearby(facts: Facts, hosts: HostAccess, starting: Sequence[Node]) -> Answers:
     """A manually started member must not return on an old copy, on which it crashes or forgets its votes."""
     nodes = [node for node in starting if node.remembered_at is not None]
-    uses = _search(hosts, nodes, is_thorough=False)
+    surveyed = {name: survey.nearby_use for name, survey in facts.request.surveys.items()}
+    uses = {name: use for name, use in surveyed.items() if isinstance(use, LastUse)}
+    uses |= _search(hosts, [node for node in nodes if node.name not in uses], is_thorough=False)
     for node in nodes:
         use = uses[node.name]
         if newer := _newer_data(node, use):

@@ -12,6 +12,7 @@ from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.preconditions import Answers, Facts, optional
 from etcdtui.ops.shared.nodes.last_use import gets_other_data
+from etcdtui.providers.survey import NOT_SURVEYED
 from etcdtui.suggestions import Option
 from etcdtui.tasks import parallel
 
@@ -31,8 +32,11 @@ def check_remembered_commands(facts: Facts) -> Answers:
     for age, names in by_age.items():
         yield effect(f"remembered command of {name_list(names)}: last seen running {age}", topic=Topic.AGE)
 
-    logged = parallel("traces", lambda node: attempt(partial(hosts.changed_settings, node.name)), nodes)
-    for node, changed in zip(nodes, logged, strict=True):
+    def logged(node: Node) -> tuple[str, ...] | Unknown:
+        known = facts.request.surveys.get(node.name, NOT_SURVEYED).changed_settings
+        return attempt(partial(hosts.changed_settings, node.name)) if known is None else known
+
+    for node, changed in zip(nodes, parallel("traces", logged, nodes), strict=True):
         if isinstance(changed, Unknown):
             yield optional(changed.about(f"whether {node.name} last ran with other settings"))
         elif changed:

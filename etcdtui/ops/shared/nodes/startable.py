@@ -11,8 +11,8 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.shared.nodes.data_checks import StartCheck, check_start
 from etcdtui.providers.base import Provider
-from etcdtui.providers.moment import end_moment
 from etcdtui.providers.offline.data_dir import DataDamaged
+from etcdtui.providers.survey import unsurveyed
 from etcdtui.tasks import parallel
 
 _READS = 3
@@ -45,8 +45,8 @@ def _lasting_check(provider: Provider, state: ClusterState, name: str) -> StartC
     if not check.problem:
         return check
 
-    end_moment()
-    is_lasting = all(_check(provider, stopped, name).problem == check.problem for _ in range(_READS - 1))
+    again = (_check(unsurveyed(provider), stopped, name) for _ in range(_READS - 1))
+    is_lasting = all(other.problem == check.problem for other in again)
     return check if is_lasting else replace(check, problem="")
 
 

@@ -120,6 +120,16 @@ class EtcdHost(Host):
         return self._report.has_failed
 
     @property
+    def is_manual(self) -> bool:
+        """Whether only a command that was seen or found says how to start etcd."""
+        return self._is_manual(self.detection)
+
+    def _is_manual(self, known: Detection) -> bool:
+        detected = known.etcd
+        is_process = detected.manager is ServiceManager.PROCESS and not self.configured.command
+        return is_process and bool(detected.argv or detected.found) and not detected.contained
+
+    @property
     def is_vacant(self) -> bool:
         """See `Detection.is_vacant`."""
         return not self.probe_failed and self.detection.is_vacant(self.configured)
@@ -409,11 +419,9 @@ class EtcdHost(Host):
 
     def _remembered_at(self, known: Detection, state: RunState) -> float | None:
         """Return `Node.remembered_at`, also in an unknown state: a start would use the same command."""
-        detected = known.etcd
-        is_manual = detected.manager is ServiceManager.PROCESS and not self.configured.command
-        if not (is_manual and (detected.argv or detected.found)) or state.has_process or detected.contained:
+        if state.has_process or not self._is_manual(known):
             return None
-        return max(detected.recorded_at or 0.0, self._ran_at)
+        return max(known.etcd.recorded_at or 0.0, self._ran_at)
 
     def _why_failed(self, probe: ProbeResult) -> str:
         """Return the failure reason from the log. The log is read only once per failure."""

@@ -5,7 +5,7 @@ import math
 import threading
 import time
 from collections.abc import Callable, Container, Iterable, Mapping, Sequence
-from concurrent.futures import Future
+from contextlib import nullcontext
 from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any, Final
@@ -23,7 +23,7 @@ from etcdtui.model.untrusted import read_json
 from etcdtui.providers.machine import machine_label
 from etcdtui.providers.preludes import EXISTS
 from etcdtui.providers.script import Script, script
-from etcdtui.providers.ssh.connection.commands.read_ahead import ReadAhead, UsualFiles
+from etcdtui.providers.ssh.connection.commands.batch import Command, Results, run_together
 from etcdtui.providers.ssh.connection.commands.result import CommandResult
 from etcdtui.providers.ssh.connection.commands.shell import TAKE, CommandLost, Shell, ShellWatch, checked
 from etcdtui.providers.ssh.connection.commands.sudo import Root
@@ -71,6 +71,7 @@ from etcdtui.providers.ssh.host.detect.supervision import (
 from etcdtui.providers.ssh.host.detect.survey import FULL_PROBE, IF_ROOTLESS
 from etcdtui.providers.ssh.host.detect.unit import environment_files, unit_variables
 from etcdtui.providers.ssh.host.last_process import LastProcess, is_known_record, left_out_fields
+from etcdtui.providers.ssh.host.usual_files import UsualFiles, file_command, files_in
 
 
 def exclude_others(
@@ -171,7 +172,7 @@ class Detection:
     hidden_settings: Unknown | None = None
     """The reason why etcd's settings, and with them its URLs, cannot be read without root."""
     files: Mapping[str, str] = field(default_factory=dict, repr=False)
-    """By path, the texts that the last full probe has read. The next one reads them again in its command."""
+    """By path, the texts that the last full probe has read; empty for a missing file."""
     others: tuple[OtherEtcd, ...] = ()
     is_confirmed: bool = False
     """Whether a standalone etcd on this host is known to be the cluster's."""
@@ -334,34 +335,60 @@ class Host:
                 if probe is not None:
                     return probe
                 known = self._detection
-                # If the probe fails, the next one reads no file ahead, because that may be what hangs.
-                new = replace(known, files={})
                 self._is_probing = True
-            try:
-                new = self._detect(known, timeout, full=full)
-            finally:
-                with self._cv:
-                    # A probe that overlaps a change of the host may have missed it, and is repeated.
-                    if self._detection is known:
-                        self._detection = new
-                        # A free host keeps its name when it gets a member, because a running plan uses it.
-                        self._keeps_name |= new.available
-                    probe = self._detection.answer(not_before, full=full)
-                    self._is_probing = False
-                    self._cv.notify_all()
-            if known.probed and new.pid(self.configured) not in (None, known.pid(self.configured)):
-                self.on_start()
-            if probe is not None:
-                return probe
+            self._update_detection(known, partial(self._detect, known, timeout, full=full))
 
-    def _detect(self, known: Detection, timeout: float, *, full: bool) -> Detection:
+    def probe_commands(self, *, expects_exit: bool = False) -> list[Command]:
+        """Return the reads of a full probe, for a script that has further sections. See `accept_probe`."""
+        return _Detector(self, self._detection).commands(with_saved=expects_exit)
+
+    def accept_probe(self, results: Results, started_at: float) -> ProbeResult:
+        """Like a full `probe`, from the results of `probe_commands`. Only what they lack is read."""
+        with self._cv:
+            self._cv.wait_for(lambda: not self._is_probing)
+            known = self._detection
+            self._is_probing = True
+
+        def detect() -> Detection:
+            new = self._detect(known, PROBE_TIMEOUT, full=True, results=results)
+            return replace(new, started_at=started_at)
+
+        self._update_detection(known, detect)
+        return self.probe(full=True, not_before=started_at)
+
+    @property
+    def full_probe_timeout(self) -> float:
+        return ENGINE_TIMEOUT if self.etcd.container is not None or self.container else FULL_PROBE_TIMEOUT
+
+    def _update_detection(self, known: Detection, detect: Callable[[], Detection]) -> None:
+        """Run the one probe for which the caller has set `_is_probing`."""
+        # If the probe fails, the next one leaves out the files, because they may be what hangs.
+        new = replace(known, files={})
         try:
-            with self.shell.series():
-                return _Detector(self, known, self._ask_watch).run(timeout, full=full)
+            new = detect()
+        finally:
+            with self._cv:
+                # A probe that overlaps a change of the host may have missed it, and is repeated.
+                if self._detection is known:
+                    self._detection = new
+                    # A free host keeps its name when it gets a member, because a running plan uses it.
+                    self._keeps_name |= new.available
+                self._is_probing = False
+                self._cv.notify_all()
+        if known.probed and new.pid(self.configured) not in (None, known.pid(self.configured)):
+            self.on_start()
+
+    def _detect(
+        self, known: Detection, timeout: float, *, full: bool, results: Results | None = None
+    ) -> Detection:
+        try:
+            with nullcontext() if results else self.shell.series():
+                return _Detector(self, known, results).run(timeout, full=full)
         except CommandLost as error:
             raise ProviderError(f"{self.name}: its probe{error.ending}") from None
 
-    def _ask_watch(self, args: Sequence[str], timeout: float) -> str:
+    def ask_watch(self, args: Sequence[str], timeout: float) -> str:
+        """Return the output of a light probe. Only for the one probe that is running."""
         if self._watch is None or self._watch.args != tuple(args):
             self.stop_probing()
             self._watch = ShellWatch(self.name, self.connection, PROBE, args)
@@ -593,12 +620,9 @@ class _Survey:
 class _Detector:
     """Derives a host's next `Detection` from the known one. No other thread sees the steps in between."""
 
-    def __init__(
-        self, host: Host, known: Detection, ask_watch: Callable[[Sequence[str], float], str]
-    ) -> None:
+    def __init__(self, host: Host, known: Detection, results: Results | None = None) -> None:
         self._host = host
         self._known = known
-        self._ask_watch = ask_watch
         self.shell = host.shell
         self.configured = host.configured
         self.etcd = known.etcd
@@ -607,9 +631,24 @@ class _Detector:
         self._others = known.others
         self._read_errors = dict(known.read_errors)
         self._first_survey: _Survey | None = None
-        self._read_ahead: Mapping[str, bytes | None] = {}
+        self._results = dict(results or {})
+        """Of the last script."""
         self._files: dict[str, str] = {}
-        self._saved_command: Future[dict[str, Any]] | None = None
+        self._saved_command = Command(tuple(host.record_reader("")), is_privileged=False)
+        self._reads_saved_command = False
+
+    def commands(self, *, with_saved: bool) -> list[Command]:
+        """Return the sections of a full probe for the known service."""
+        self._reads_saved_command = self._will_need_saved_command(has_exited=with_saved)
+        arguments = self._arguments(self._subjects(self.etcd), self._options(self.etcd, full=True), full=True)
+        return [Command(tuple(script(FULL_PROBE, *arguments))), *self._further_commands()]
+
+    def _further_commands(self) -> list[Command]:
+        """Return the reads that the detection is likely to need after a full probe."""
+        known = self._known
+        paths = dict.fromkeys((*known.files, *known.read_errors)) if known.files else ()
+        files = [file_command(path) for path in paths]
+        return [*files, self._saved_command] if self._reads_saved_command else files
 
     def run(self, timeout: float, *, full: bool) -> Detection:
         now = time.monotonic()
@@ -625,9 +664,8 @@ class _Detector:
                 new = replace(new, changed_at=now)
             if not self._has_new_process(before, probe):
                 return replace(new, probe=probe, is_full=False, other_units=self._beside)
-        if full and self._will_need_saved_command():
-            # Only a requested probe takes a second session. A poll must not cause a further login.
-            self._saved_command = self._host.connection.tasks.submit("saved command", self._host.kept)
+        # With sudo, it takes a second session. A poll must not cause a further login.
+        self._reads_saved_command = full and self._will_need_saved_command()
         probe = self._probe_fully(timeout)
         self._set_aside(probe, detect.running_beside(probe, self.configured, self.etcd, self._read))
         self._host.hints.subjects = subjects = self._subjects(self.etcd)
@@ -701,10 +739,13 @@ class _Detector:
             self._first_survey = survey
         return survey
 
-    def _run_probe(self, detected: DetectedService, timeout: float, *, full: bool) -> ProbeResult:
+    def _options(self, detected: DetectedService, *, full: bool) -> tuple[str, bool]:
         usual = MANIFEST if full and not self.configured.unit else ""
         manifest = detected.manifest or self.configured.manifest or usual
-        options = manifest, bool(self._host.container or self.configured.container or detected.container)
+        return manifest, bool(self._host.container or self.configured.container or detected.container)
+
+    def _run_probe(self, detected: DetectedService, timeout: float, *, full: bool) -> ProbeResult:
+        options = self._options(detected, full=full)
         subjects = self._subjects(detected)
         unit = subjects.unit
         args = self._arguments(subjects, options, full=full)
@@ -714,7 +755,7 @@ class _Detector:
             if probe.has_podman and not unit and self.shell.uid != 0 and self.shell.has_passwordless_root():
                 self._add_rootless(probe, script(FULL_PROBE, *args), timeout)
         else:
-            probe = parse_probe(self._ask_watch(args, timeout))
+            probe = parse_probe(self._host.ask_watch(args, timeout))
             is_blind = probe.hides_processes and not probe.processes and not unit
             if is_blind and self.shell.has_passwordless_root():
                 probe = parse_probe(self.shell.run_privileged(script(PROBE, *args), timeout=timeout).text)
@@ -763,11 +804,12 @@ class _Detector:
             process.container = process.container or by_pid.get(process.pid, "")
 
     def _run_survey(self, argv: Sequence[str], timeout: float) -> CommandResult:
-        """Return the result of a full probe. It also reads the files that the detection is likely to need."""
-        if self._beside is not None:
-            command = ReadAhead(tuple(self._known.files), argv)
-            self._read_ahead, result = command.split(self.shell.run_privileged(command.argv, timeout=timeout))
-            return result
+        """Return the result of a full probe. One that has been sent already is used only once."""
+        command = Command(tuple(argv))
+        if command not in self._results and self._beside is not None:
+            self._results = run_together(self.shell, [command, *self._further_commands()], timeout)
+        if command in self._results:
+            return self._results.pop(command)
 
         record, result = self._host.usual_files.run_both(self._host.record_reader(RETIRED), argv, timeout)
         self._load_other_units(record)
@@ -780,10 +822,8 @@ class _Detector:
         return units
 
     def _probe_fully(self, timeout: float) -> ProbeResult:
-        timeout = max(timeout, FULL_PROBE_TIMEOUT)
+        timeout = max(timeout, self._host.full_probe_timeout)
         asked = self.etcd.unit or self.configured.unit
-        if self.etcd.container is not None or self._host.container:
-            timeout = max(timeout, ENGINE_TIMEOUT)
         self._host.usual_files.forget()
         probe = self._run_probe(self.etcd, timeout, full=True)
         self._set_aside(probe, detect.started_meanwhile(probe, self.configured, self.etcd, self._read))
@@ -849,17 +889,15 @@ class _Detector:
         is_set_up = not set(detected.peer_urls).isdisjoint(found.peer_urls)
         return (unit_probe, detected) if is_set_up or probe.data == "absent" else (probe, found)
 
-    def _will_need_saved_command(self) -> bool:
+    def _will_need_saved_command(self, *, has_exited: bool = False) -> bool:
         """Return whether only its saved command describes etcd, as of the last probe."""
         is_process = self.etcd.manager is ServiceManager.PROCESS and not self.configured.command
-        return is_process and self._known.pid(self.configured) is None
+        return is_process and (has_exited or self._known.pid(self.configured) is None)
 
     def _read_saved_command(self) -> dict[str, Any]:
         """Return the command that was read beside the probe. If there was none, a stop may have saved one."""
-        read = self._saved_command
-        if read is not None and not (read.cancelled() or read.exception()) and read.result():
-            return read.result()
-        return self._host.kept()
+        result = self._results.get(self._saved_command)
+        return (_values_of(result.text) if result is not None else {}) or self._host.kept()
 
     def _runs(self, probe: ProbeResult) -> bool:
         """Return whether etcd is running. If a pid file is configured, only that process is considered."""
@@ -903,14 +941,20 @@ class _Detector:
         return self.shell.run_privileged(script(_IS_GONE, within or path, path)).code == 0
 
     def _read(self, path: str) -> str:
+        probed = files_in(self._results, [path])
+        if path in probed and probed[path] is None:
+            self._read_errors[path] = f"{self._host.name}: {sanitize(path)}: No such file or directory"
+            self._files[path] = ""
+            return ""
+
         try:
-            content = self._read_ahead.get(path) or self._host.usual_files.read(path)
+            content = probed[path] if path in probed else self._host.usual_files.read(path)
         except NodeError as error:
             self._read_errors[path] = error.message
             return ""
 
         self._read_errors.pop(path, None)
-        self._files[path] = content.decode("utf-8", "replace")
+        self._files[path] = (content or b"").decode("utf-8", "replace")
         return self._files[path]
 
     def _stopped_process(self, probe: ProbeResult, detected: DetectedService) -> DetectedService:

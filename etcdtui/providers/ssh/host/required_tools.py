@@ -23,6 +23,7 @@ SOURCES: Mapping[str, Work] = {
     "ssh.host.data": Work.DATA,
     "ssh.host.data.scratch_etcd": Work.RECOVER,
     "ssh.host.detect.probe": Work.CONTROL,
+    "ssh.host.detect.stamp": Work.CONTROL,
     "ssh.host.files": Work.FILES,
     "ssh.host.join": Work.INSTALL,
     "ssh.host.kubeadm.certs": Work.FILES,

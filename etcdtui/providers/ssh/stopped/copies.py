@@ -1,20 +1,20 @@
 """Picks a member's data directories from the traces on a host. Only the IDs in a WAL show whose they are."""
 
 import posixpath
-from collections.abc import Collection, Iterable, Iterator, Sequence
+import time
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from etcdtui.model.cluster import Member
 from etcdtui.providers.offline.data_dir import DataDamaged, ShellFiles, StoredData
 from etcdtui.providers.offline.members import StoredCluster, read_cluster
-from etcdtui.providers.ssh.connection.commands.shell import checked
+from etcdtui.providers.ssh.connection.commands.batch import read_each
+from etcdtui.providers.ssh.connection.commands.shell import Shell, checked
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.service.later_runs import is_ours
 from etcdtui.providers.ssh.stopped.traces import Traces, Wal
-from etcdtui.tasks import parallel
 
 MAX_COPIES = 12
-"""Each costs several round trips."""
 _DEFAULT_WAL = "/member/wal"
 
 
@@ -54,7 +54,7 @@ def find_copies(host: Host, traces: Traces, wanted: Wanted, only: Collection[str
         only: the real paths of the data directories to consider. Empty for all.
     """
     pairs = directories_of(traces, filter(wanted.includes, traces.wals.values()), only)[:MAX_COPIES]
-    contents = parallel("copies", lambda pair: _read(host, *pair), pairs, limit=3)
+    contents = read_directories(host, [(path, wal.path) for path, wal in pairs], _read)
 
     # A damaged copy has no member list, but must not be overlooked beside an intact backup.
     members = {member.id: member for stored in contents for member in stored.members}
@@ -117,14 +117,32 @@ def _named_with(wal: Wal, traces: Traces) -> Iterator[str]:
             yield traces.real(settings.get("data-dir", ""))
 
 
-def _read(host: Host, path: str, wal: Wal) -> StoredCluster:
+def _read(node: str, files: ShellFiles) -> StoredCluster:
     try:
-        return read_cluster(host.name, files_at(host, path, wal.path))
+        return read_cluster(node, files)
     except DataDamaged:
         # The member is still this host's node, so that the diagnosis can name the damage.
-        return StoredCluster(StoredData(path))
+        return StoredCluster(StoredData(files.path))
+
+
+def read_directories[T](
+    host: Host, places: Sequence[tuple[str, str]], read: Callable[[str, ShellFiles], T]
+) -> list[T]:
+    """Read pairs of a data directory and its WAL directory, all in the same scripts."""
+    began = time.time()
+
+    def read_one(shell: Shell, place: tuple[str, str]) -> T:
+        files = _files(shell, *place)
+        files.since = began
+        return read(host.name, files)
+
+    return read_each(host.shell, read_one, places)
 
 
 def files_at(host: Host, data_dir: str, wal_dir: str) -> ShellFiles:
     """Return the files of any data directory on a host. Reading them never prompts."""
-    return ShellFiles(data_dir, lambda argv: checked(host.shell.run_privileged(argv), host.name).out, wal_dir)
+    return _files(host.shell, data_dir, wal_dir)
+
+
+def _files(shell: Shell, data_dir: str, wal_dir: str) -> ShellFiles:
+    return ShellFiles(data_dir, lambda argv: checked(shell.run_privileged(argv), shell.name).out, wal_dir)

@@ -1,23 +1,22 @@
 """Collects the signs that a member has run on other data than its node has. The caller judges them."""
 
 import posixpath
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from functools import partial
 
 from etcdtui.debug_log import suppress
 from etcdtui.model.observed.evidence import Start
 from etcdtui.model.settings.urls import split_urls
 from etcdtui.model.unknown import Unknown, attempt
-from etcdtui.providers.offline.data_dir import DataDamaged, StoredData, inspect, inspect_survivor
+from etcdtui.providers.offline.data_dir import DataDamaged, ShellFiles, StoredData, inspect, inspect_survivor
 from etcdtui.providers.parts.hosts import LastUse, Origin
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager
 from etcdtui.providers.ssh.host.detect.mounts import missing_mounts
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.service.later_runs import last_start, later_directories
-from etcdtui.providers.ssh.stopped.copies import directories_of, files_at
+from etcdtui.providers.ssh.stopped.copies import directories_of, read_directories
 from etcdtui.providers.ssh.stopped.given import has_disabled_unit, takes_other_data
 from etcdtui.providers.ssh.stopped.traces import Traces, Wal, search, search_deeper
-from etcdtui.tasks import parallel
 
 MAX_COMPARED = 100
 """The most directories that are read. Only a copy's content shows that it is older."""
@@ -25,8 +24,19 @@ MAX_COMPARED = 100
 
 def read_last_use(host: EtcdHost, *, is_thorough: bool) -> LastUse:
     """See `HostAccess.last_use`."""
+    if is_thorough:
+        return _searched(host, partial(_search_all, host))
+    return read_nearby_use(host, host.data_dir.inspect)
+
+
+def read_nearby_use(host: EtcdHost, read_own: Callable[[], StoredData]) -> LastUse:
+    """Search only the nearest places, for a manually started member."""
+    return _searched(host, partial(_search_nearby, host, read_own))
+
+
+def _searched(host: EtcdHost, search: Callable[[LastUse], LastUse]) -> LastUse:
     known = LastUse(_origin(host), takes_other_data=takes_other_data(host))
-    read = attempt(partial(_search_all if is_thorough else _search_nearby, host, known))
+    read = attempt(partial(search, known))
     return known._replace(unread=read) if isinstance(read, Unknown) else read
 
 
@@ -39,14 +49,30 @@ def _origin(host: EtcdHost) -> Origin:
     return Origin.COMMAND if etcd.manager is ServiceManager.PROCESS else Origin.SERVICE
 
 
-def _search_nearby(host: EtcdHost, known: LastUse) -> LastUse:
-    """Only for a manually started member."""
-    paths = later_directories(host, last_start(host).settings.get("data-dir", ""))
+def _search_nearby(host: EtcdHost, read_own: Callable[[], StoredData], known: LastUse) -> LastUse:
+    # The log rarely names another directory, so the search does not wait for it.
+    later = later_directories(host)
+    if logged := last_start(host).settings.get("data-dir", ""):
+        later = later_directories(host, logged)
     if (found := host.etcd.found) is not None and found.is_chosen:
-        paths += (path for path in found.directories if path not in (host.etcd.data_dir, *paths))
+        later = {path: (0, 0) for path in found.directories if path != host.etcd.data_dir} | later
+    if not later:
+        return known
 
-    others = tuple(data for path in paths if not (data := _inspect(host, path)).empty)
-    return known._replace(own=host.data_dir.inspect(), other_data=others) if others else known
+    own = read_own()
+    places = [
+        (path, "") for path, ids in later.items() if not is_fellow_member(ids, own, host.etcd.peer_urls)
+    ]
+    others = tuple(data for data in read_directories(host, places, _inspect) if not data.empty)
+    return known._replace(own=own, other_data=others) if others else known
+
+
+def is_fellow_member(ids: tuple[int, int], own: StoredData, peer_urls: Sequence[str]) -> bool:
+    """Return whether a node's data lists these IDs as those of another member, at another address."""
+    cluster_id, member_id = ids
+    urls = dict(own.peers).get(member_id)
+    is_other = cluster_id == own.cluster_id and member_id != own.member_id
+    return is_other and urls is not None and set(urls).isdisjoint(peer_urls)
 
 
 def _search_all(host: EtcdHost, known: LastUse) -> LastUse:
@@ -70,7 +96,7 @@ def _search_all(host: EtcdHost, known: LastUse) -> LastUse:
     if len(pairs) > MAX_COMPARED:
         cut = f"only {MAX_COMPARED} of {len(pairs)} data directories were read"
         pairs = pairs[:MAX_COMPARED]
-    contents = parallel("copies", lambda pair: _inspect(host, pair[0], pair[1].path), pairs, limit=3)
+    contents = read_directories(host, [(path, wal.path) for path, wal in pairs], _inspect)
 
     damaged = (
         f"its data in {path} was written later, but is damaged"
@@ -123,8 +149,8 @@ def _advertises(start: Start, peer_urls: Iterable[str]) -> bool:
     return not set(peer_urls).isdisjoint(split_urls(start.settings.get("initial-advertise-peer-urls", "")))
 
 
-def _inspect(host: EtcdHost, path: str, wal_dir: str = "") -> StoredData:
+def _inspect(node: str, files: ShellFiles) -> StoredData:
     # The files of another etcd that is running can look damaged.
-    with suppress(DataDamaged), host.shell.series():
-        return inspect(host.name, files_at(host, path, wal_dir))
-    return StoredData(path)
+    with suppress(DataDamaged):
+        return inspect(node, files)
+    return StoredData(files.path)

@@ -12,12 +12,11 @@ from typing import NamedTuple
 
 from etcdtui.debug_log import suppress
 from etcdtui.etcd.starts import RELEVANT_LINES, read_starts
-from etcdtui.etcd.storage.database import BLOCK, DAMAGED, File
-from etcdtui.etcd.storage.wal import read_ids
 from etcdtui.model.observed.evidence import Start
 from etcdtui.model.settings.arguments import changed_flags, parse_flags
 from etcdtui.model.settings.effective import read_settings
 from etcdtui.model.settings.environment import parse_environment_file, parse_variables
+from etcdtui.providers.offline.data_dir import ids_at_start
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.commands.shell import checked
 from etcdtui.providers.ssh.host.detect.shell_command import is_server, unwrap_command
@@ -158,14 +157,13 @@ def parse_listing(text: str, traces: Traces) -> list[str]:
 
 
 def _add_wal(line: str, traces: Traces) -> None:
-    with suppress(TypeError, *DAMAGED):
+    with suppress(ValueError):
         owner, inode, written, start, path = line.split(" ", 4)
         if start == "-":
             traces.unread.append(f"{path} cannot be read")
             return
 
-        content = base64.b64decode(start).ljust(BLOCK, b"\0")
-        cluster_id, member_id = read_ids(File(lambda parts: [content for _ in parts], path, BLOCK))
+        cluster_id, member_id = ids_at_start(base64.b64decode(start))
         if member_id and all(wal.path != path for wal in traces.wals.values()):
             traces.wals.setdefault(inode, Wal(path, int(owner), cluster_id, member_id, int(written)))
 

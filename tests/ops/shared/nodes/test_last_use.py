@@ -49,7 +49,7 @@ def reviewed(uses, steps=None, *, down=(1, 2, 3), running=(), **n3):
         )
     provider = SimpleNamespace(host_access=SimpleNamespace(last_use=last_use))
     plan = Plan("p", "start-node", "", "lab", 1, steps or start("n3"))
-    request = SimpleNamespace(state=state, provider=provider, reader=object())
+    request = SimpleNamespace(state=state, provider=provider, reader=object(), surveys={})
     return review([Precondition("used-last", (), check_last_use)], Facts(plan, plan.steps, request))
 
 

@@ -37,7 +37,9 @@ def reviewed(changed=(), age=3 * 3600, missing=(), more_steps=()):
     state = with_node(seen(3, down=(3,)), 3, remembered_at=age and time.time() - age)
     plan = Plan("p", "start-node", "", "lab", 1, (*more_steps, Step.of(StartNode("n3"), "", "")))
     table = [entry for entry in PRECONDITIONS if entry.name == "remembered-command"]
-    request = SimpleNamespace(state=state, provider=SimpleNamespace(host_access=hosts), reader=object())
+    request = SimpleNamespace(
+        state=state, provider=SimpleNamespace(host_access=hosts), reader=object(), surveys={}
+    )
     return review(table, Facts(plan, plan.steps, request))
 
 

@@ -13,10 +13,10 @@ import yaml
 
 from etcdtui import paths
 from etcdtui.errors import ProviderError
-from etcdtui.providers.ssh.connection.commands.read_ahead import ReadAhead
-from etcdtui.providers.ssh.connection.commands.result import CommandResult
+from etcdtui.providers.ssh.connection.commands.batch import run_together
 from etcdtui.providers.ssh.connection.hints import HintFile, Hints
 from etcdtui.providers.ssh.connection.hop import Hop
+from etcdtui.providers.ssh.host.usual_files import file_command, files_in
 from etcdtui.providers.ssh.provider import SshProvider
 from tests.support.etcd import free_ports
 from tests.support.sshd import keygen, profile_of, sshds
@@ -151,7 +151,7 @@ def test_host_key_is_verified_despite_the_hints(server):
     assert "publickey" not in server.log
 
 
-def test_files_arrive_whole_or_not_at_all(tmp_path):
+def test_files_arrive_whole_or_not_at_all(server, tmp_path):
     draw = random.Random(70)
     contents = {f"file {n}'\"$x": draw.randbytes(draw.choice((0, 1, 100, 70_000))) for n in range(12)}
     for name, content in {**contents, "huge": bytes(300_000)}.items():
@@ -159,11 +159,10 @@ def test_files_arrive_whole_or_not_at_all(tmp_path):
     os.mkfifo(tmp_path / "pipe")
     names = [*contents, "huge", "pipe", ".", "missing", "no/folder"]
     draw.shuffle(names)
-    command = ReadAhead([f"{tmp_path}/{name}" for name in names], ["sh", "-c", "echo own; exit 4"])
-    done = subprocess.run(command.argv, capture_output=True, timeout=60, check=False)
-    files, result = command.split(CommandResult(done.returncode, done.stdout, ""))
+    wanted = [f"{tmp_path}/{name}" for name in names]
+    with logged_in(profile_of(server, server.root)) as (_, host):
+        files = files_in(run_together(host.shell, list(map(file_command, wanted)), 60), wanted)
     assert files == {f"{tmp_path}/{name}": content for name, content in {**contents, "missing": None}.items()}
-    assert (result.code, result.out) == (4, b"own\n")
 
 
 def test_damaged_or_shared_hint_file_counts_as_empty():

@@ -8,13 +8,12 @@ from unittest import mock
 import pytest
 
 from etcdtui.config.remote import SshHost
-from etcdtui.errors import ProviderError
 from etcdtui.model.formats import newer
+from etcdtui.providers.ssh.connection.commands.result import CommandResult
 from etcdtui.providers.ssh.host import host as host_module
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.detect.probe import ProbedProcess, ProbeResult
 from etcdtui.providers.ssh.host.last_process import LastProcess
-from etcdtui.tasks import Tasks
 
 ARGV = ("./etcd", "--name=n1", "--initial-cluster=n1=http://10.0.0.1:2380")
 PROCESS = ProbedProcess(
@@ -233,18 +232,21 @@ SAVED = {"argv": ["etcd", "--name=saved"], "log": "", "uid": 0}
 
 
 @pytest.mark.parametrize(
-    ("answers", "reads"),
-    [([SAVED], 1), ([{}, SAVED, SAVED], 3), ([ProviderError("no session"), SAVED, SAVED], 3)],
+    ("section", "reads"),
+    [
+        (CommandResult(0, json.dumps(SAVED).encode(), ""), 0),
+        (CommandResult(1, b"", ""), 2),
+        (CommandResult(1, b"", "Input/output error"), 2),
+    ],
     ids=["present", "saved during the probe", "failed"],
 )
-def test_saved_command_is_read_beside_the_probe_and_again_only_if_it_was_missing(answers, reads):
-    with Tasks("test") as tasks:
-        host = host_module.Host("n1", mock.Mock(tasks=tasks), mock.MagicMock(), SshHost())
-        host.kept = lambda what="": {} if what else {**SAVED, "argv": ["etcd", "--name=earlier"]}
-        with mock.patch.object(host_module._Detector, "_run_probe", return_value=ProbeResult()):
-            host.probe(full=True)
-            read = mock.Mock(side_effect=answers)
-            host.kept = lambda what="": {} if what else read()
-            host.probe(full=True)
+def test_saved_command_comes_with_the_probe_and_is_read_again_only_if_it_was_missing(section, reads):
+    host = host_module.Host("n1", mock.Mock(), mock.MagicMock(), SshHost())
+    host.kept = lambda what="": {} if what else {**SAVED, "argv": ["etcd", "--name=earlier"]}
+    with mock.patch.object(host_module._Detector, "_run_probe", return_value=ProbeResult()):
+        host.probe(full=True)
+        read = mock.Mock(return_value=SAVED)
+        host.kept = lambda what="": {} if what else read()
+        host.accept_probe({host.probe_commands()[-1]: section}, time.monotonic())
 
     assert (host.etcd.member_name, read.call_count) == ("saved", reads)

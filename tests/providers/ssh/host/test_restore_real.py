@@ -15,7 +15,7 @@ from etcdtui.ops.arguments.recovery import RestoreNode
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.plan import Outcome, Rollback, all_args
 from etcdtui.ops.shared.backups.snapshots import TRAILER, with_checksum
-from etcdtui.providers import compressible, moment
+from etcdtui.providers import compressible
 from etcdtui.providers.offline.archive import NodeData
 from etcdtui.providers.script import Script
 from etcdtui.providers.ssh.connection.commands import upload
@@ -88,7 +88,6 @@ def test_restore_runs_on_all_hosts_at_once_and_a_failure_keeps_the_old_cluster(s
 
         for verb in ("data.shelve", "node.restore", "node.start"):
             run_together(monkeypatch, verb)
-        monkeypatch.setattr(moment, "MAX_DURATION", 3600)
         with mock.patch.object(
             NodeData, "usage_of", autospec=True, side_effect=NodeData.usage_of
         ) as usage_of:

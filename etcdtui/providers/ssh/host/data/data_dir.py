@@ -9,7 +9,7 @@ import re
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import cached_property, partial
+from functools import cached_property
 from pathlib import Path
 from typing import Any
 
@@ -65,7 +65,6 @@ from etcdtui.providers.ssh.host.settings.changes import change_settings
 from etcdtui.providers.ssh.host.settings.node_config import read_config
 from etcdtui.providers.ssh.host.settings.source import SettingsSource
 from etcdtui.providers.ssh.host.settings.sources import owner, read
-from etcdtui.providers.ssh.host.shared_reads import read_shared
 from etcdtui.providers.ssh.host.writer import WRITER
 from etcdtui.suggestions import Command
 
@@ -232,12 +231,8 @@ class HostData(RecoverableData):
         return [path for path in (detected.wal_dir, *upcoming) if path]
 
     def find_tool(self) -> RestoreTool:
-        find = partial(self.run, script(_TOOL, *tool_arguments(self._host)))
-        tool = read_shared(self._host, "restore tool", find).out.strip()
+        tool = self.run(script(_TOOL, *tool_arguments(self._host))).out.strip()
         return RestoreTool(tool, tool)
-
-    def usage_of(self, tool: str) -> str:
-        return read_shared(self._host, f"usage of {tool}", partial(super().usage_of, tool))
 
     def tool_command(self, tool: str, *args: str) -> list[str]:
         return ["env", "ETCDCTL_API=3", *super().tool_command(tool, *args)]
@@ -377,7 +372,8 @@ class DataDir:
         self.staged: tuple[Mapping[str, tuple[int, int]], StoredData] | None = None
         """The files and the description of the staged data, read before the outage."""
         self._locations: dict[str, tuple[float, list[str]]] = {}
-        self._hints: tuple[FilePart, ...] = ()
+        self.hints: tuple[FilePart, ...] = ()
+        """The parts of the files that the last inspection has needed."""
 
     def locate(self) -> HostData:
         """Return the operations on the data, with its real path. Raises ProviderError if that is unknown."""
@@ -421,23 +417,21 @@ class DataDir:
         """The home directory of the login account, to which snapshots are uploaded."""
         return checked(self.host.shell.run(script(_HOME)), self.host.name).text.strip()
 
-    def inspect(self) -> StoredData:
-        """Describe the contents of a stopped etcd's data directory. Read-only."""
-        return read_shared(self.host, "data", self._inspect)
-
-    def _inspect(self) -> StoredData:
+    def inspect(self, *, since: float | None = None) -> StoredData:
+        """Describe the contents of a stopped etcd's data directory. See `ShellFiles` for `since`."""
         files = self.data_files()
+        files.since = since
         if (staged := self.staged) is not None and files.list() == staged[0]:
             self.staged = None
             return replace(staged[1], path=files.path)
 
-        hinted = HintedFiles(files, self._hints)
+        hinted = HintedFiles(files, self.hints)
         try:
             with self.host.shell.series():
                 data = hinted.describe(self.host.name)
         finally:
             # Also after an error: a hint may lead to a bad sector that no inspection needs any more.
-            self._hints = hinted.next_hints()
+            self.hints = hinted.next_hints()
 
         if data.empty and (unread := self.host.unread_settings()):
             raise NodeError(unread.reason, "it may name another data directory")

@@ -23,6 +23,7 @@ from etcdtui.providers.certs.parse import alternative_names, common_name_of
 from etcdtui.providers.certs.parse import load as load_chain
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.script import Script, script
+from etcdtui.providers.ssh.connection.commands.result import CommandResult
 from etcdtui.providers.ssh.connection.commands.shell import HostCommand
 from etcdtui.providers.ssh.host.detect.detection import member_process
 from etcdtui.providers.ssh.host.detect.manifest import MANIFEST, command_of
@@ -78,6 +79,19 @@ class _ApiServer:
     """The address at which the kubelet probes the static pod."""
 
 
+def look_for_servers(host: Host) -> CommandResult:
+    """Read the processes, the log and the manifests of API servers. Raises ProviderError."""
+    directory = posixpath.dirname(host.etcd.manifest or MANIFEST)
+    try:
+        result = host.shell.run_privileged(script(_FIND, API_SERVER, directory))
+    except OutcomeUnknown as error:
+        raise ProviderError(error.message) from None
+    if result.code:
+        reason = sanitize(result.last_error, 200) or f"exit code {result.code}"
+        raise ProviderError(f"{host.name}: cannot look for an API server: {reason}")
+    return result
+
+
 class ControlPlane:
     """The Kubernetes components on a host. Methods raise ProviderError.
 
@@ -89,9 +103,13 @@ class ControlPlane:
         self._host = host
         self._client_urls = tuple(client_urls)
 
-    def dependents(self) -> tuple[Dependent, ...]:
-        """Return the host's API server with its readiness, if it uses this cluster."""
-        server = self._find()
+    def dependents(self, found: CommandResult | None = None) -> tuple[Dependent, ...]:
+        """Return the host's API server with its readiness, if it uses this cluster.
+
+        Args:
+            found: the result of `look_for_servers`, if a survey has it.
+        """
+        server = self._find(found)
         return () if server is None else (self._check(server),)
 
     def api_client(self) -> ApiClient | None:
@@ -196,17 +214,9 @@ class ControlPlane:
             raise NodeError(f"{self._host.name}: found no static pod or running unit of {API_SERVER}")
         return server.unit
 
-    def _find(self) -> _ApiServer | None:
+    def _find(self, found: CommandResult | None = None) -> _ApiServer | None:
         host = self._host
-        directory = posixpath.dirname(host.etcd.manifest or MANIFEST)
-        try:
-            result = host.shell.run_privileged(script(_FIND, API_SERVER, directory))
-        except OutcomeUnknown as error:
-            raise ProviderError(error.message) from None
-        if result.code:
-            reason = sanitize(result.last_error, 200) or f"exit code {result.code}"
-            raise ProviderError(f"{host.name}: cannot look for an API server: {reason}")
-
+        result = found or look_for_servers(host)
         processes, log, *manifests = f"{result.text}\0".split("\0")
         lines = [text for _, text in container_lines(log.splitlines())]
         last_error = match[1] if lines and (match := _LAST_ERROR.match(lines[-1])) else ""

@@ -1,14 +1,20 @@
 # Searches the host for data directories whose database is newer than that of a member.
 # Inputs: the member's data directory, and one that is printed whatever its age, or nothing.
-# Output: a directory on each line.
+# Output: lines of "HEAD:DIRECTORY". HEAD is the beginning of its last WAL file in hexadecimal, if it has one.
 
 data=$1 logged=$2
 own=$data/member/snap/db
 is_other() { [ -f "$1/member/snap/db" ] && [ ! "$1/member/snap/db" -ef "$own" ]; }
+show() {
+    for wal in "$1"/member/wal/*.wal; do :; done
+    # shellcheck disable=SC2046
+    [ ! -f "$wal" ] || printf ' %s' $(od -An -v -tx1 -N 128 "$wal" 2>/dev/null)
+    printf ':%s\n' "$1"
+}
 look_at() {
     case $shares in *" $1 "*) return 1;; esac
     is_other "$1" || return 0
-    if [ ! -e "$own" ] || [ "$1/member/snap/db" -nt "$own" ]; then printf '%s\n' "$1"; fi
+    if [ ! -e "$own" ] || [ "$1/member/snap/db" -nt "$own" ]; then show "$1"; fi
 }
 below() {
     look_at "$1" || return 0
@@ -27,7 +33,7 @@ for table in /proc/mounts /etc/fstab; do
     done <"$table"
 done
 
-if [ -n "$logged" ] && is_other "$logged"; then printf '%s\n' "$logged"; fi
+if [ -n "$logged" ] && is_other "$logged"; then show "$logged"; fi
 parent=${data%/*}
 [ -z "${parent%/*}" ] || below "${parent%/*}"
 for top in /*; do

@@ -32,7 +32,6 @@ from etcdtui.providers.ssh.host.kubeadm.pki_survey import KUBEADM_FILES, parse_p
 from etcdtui.providers.ssh.host.service.managers import manager_of
 from etcdtui.providers.ssh.host.settings import data_use
 from etcdtui.providers.ssh.host.settings.addresses import closest_address, host_addresses
-from etcdtui.providers.ssh.host.shared_reads import full_probe, read_shared
 from etcdtui.providers.ssh.host.tls.content import tls_file
 
 # Arguments: etcd's pid (may be empty), its working directory, then pairs of a kind and a value. The output
@@ -52,20 +51,13 @@ class _NextStart(NamedTuple):
 
 def read_next_settings(host: Host) -> MemberSettings:
     """Return the settings of `read_config`, without the problems that only its inspection finds."""
-    return _shared_next_start(host).settings
+    return _read_next_start(host).settings
 
 
-def _shared_next_start(host: Host) -> _NextStart:
-    def read() -> _NextStart:
-        probe = full_probe(host)
-        return _read_next_start(host, probe, host.detection.files)
-
-    return read_shared(host, "next start", read)
-
-
-def _read_next_start(host: Host, probe: ProbeResult, probed_files: Mapping[str, str]) -> _NextStart:
+def _read_next_start(host: Host, given_probe: ProbeResult | None = None) -> _NextStart:
+    probe = given_probe or host.probe(full=True)
     texts: dict[str, str] = {}
-    launch = read_launch(host, probe, texts, probed_files)
+    launch = read_launch(host, probe, texts, {} if given_probe else host.detection.files)
     settings = launch.effective()
     if not launch.is_complete:
         # A script, a supervisor or a container runtime starts etcd: only the result can be observed.
@@ -79,8 +71,7 @@ def read_config(host: Host, probe: ProbeResult | None = None) -> NodeConfig:
     Args:
         probe: the result of a full probe that has just run.
     """
-    start = _shared_next_start(host) if probe is None else _read_next_start(host, probe, {})
-    probe, launch, texts, settings = start
+    probe, launch, texts, settings = _read_next_start(host, probe)
 
     service = host.etcd
     process, cwd = _process_and_directory(host, probe)

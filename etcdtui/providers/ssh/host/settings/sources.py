@@ -10,7 +10,6 @@ from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.service.managers import manager_of, manager_type
 from etcdtui.providers.ssh.host.settings.source import SettingsSource
-from etcdtui.providers.ssh.host.shared_reads import full_probe
 
 
 def read(host: Host, probe: ProbeResult | None = None) -> SettingsSource:
@@ -18,7 +17,7 @@ def read(host: Host, probe: ProbeResult | None = None) -> SettingsSource:
 
     Raises ProviderError, or NodeError if none are detected.
     """
-    probe = probe or full_probe(host)
+    probe = probe or host.probe(full=True)
     detected = host.etcd
     source = manager_of(host).read_source(probe)
     binary = source.program or (detected.program if detected.is_plain else "".join(detected.argv[:1]))

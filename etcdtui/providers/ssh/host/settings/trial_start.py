@@ -13,7 +13,6 @@ from etcdtui.providers.ssh.host.detect.tools import PROGRAM_FROM_IMAGE
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.service.image import pod_image
 from etcdtui.providers.ssh.host.settings.node_config import read_launch
-from etcdtui.providers.ssh.host.shared_reads import full_probe
 
 # Root runs the trial as `nobody`, who has no access to the member's data and keys. That account gets the
 # binary as an open file, because it cannot reach into a container.
@@ -27,11 +26,21 @@ started=$(($(awk '$1 == "btime" { print $2 }' /proc/stat) + $(cut -d ' ' -f 22 "
 )
 
 
+def _read_start(host: Host) -> tuple[ProbedProcess | None, Launch]:
+    probe = host.probe(full=True)
+    process = running_process(probe, host.configured, host.etcd)
+    return process, read_launch(host, probe, {}, host.detection.files)
+
+
+def runs_as_configured(host: Host) -> bool:
+    """Return whether the running etcd shows that its next start accepts the settings."""
+    process, launch = _read_start(host)
+    return process is not None and _runs_with(host, process, launch)
+
+
 def try_settings(host: Host, changes: Changes) -> str:
     """See `Inspector.try_settings`."""
-    probe = full_probe(host)
-    process = running_process(probe, host.configured, host.etcd)
-    launch = read_launch(host, probe, {}, host.detection.files)
+    process, launch = _read_start(host)
     if not changes and process and _runs_with(host, process, launch):
         return ""
     if launch.config_path and not launch.config_text:

@@ -1,0 +1,23 @@
+# Prints a text that stays the same while the facts of a survey hold. A serving etcd does not change it.
+# Inputs: etcd's PID, which is empty if it is stopped; its unit or nothing; its data and WAL directories;
+#   then the files that its start depends on.
+# Output: only for comparison. It includes the errors for missing files.
+
+pid=$1 unit=$2 data=$3 wal=$4; shift 4
+exec 2>&1
+start_time() { echo "started ${20}"; }
+
+read -r boot < /proc/sys/kernel/random/boot_id && echo "$boot" || exit 1
+if [ -z "$pid" ]; then
+    set -- "$@" "$data/member/snap/db" "$wal"/*.wal
+    for last; do :; done
+    # The beginning of a WAL file has the IDs of its cluster and member.
+    od -An -v -tx1 -N 128 "$last"
+elif read -r status 2>/dev/null < "/proc/$pid/stat"; then
+    # shellcheck disable=SC2086
+    start_time ${status##*) }
+fi
+[ -z "$unit" ] || systemctl show -pLoadState -pUnitFileState -pMainPID -pNeedDaemonReload -pFragmentPath \
+    -pDropInPaths -pEnvironmentFiles -- "$unit" || exit 1
+stat -L -c '%n %d %i %a %u' -- "$data" "$data/member/snap" "$wal" || [ $? = 1 ] || exit 1
+stat -L -c '%n %d %i %s %y %z' -- "$@" || [ $? = 1 ]
