@@ -26,6 +26,7 @@ from etcdtui.suggestions import Invocation
 lazy from etcdtui.cli.commands import (
     actions,
     alerts,
+    audit,
     bootstrap,
     certs,
     cleanup,
@@ -91,7 +92,7 @@ COMMANDS: dict[str, Callable[[], Handler]] = {
     "config path": lambda: offline.config_path,
     "config example": lambda: offline.config_example,
     "themes": lambda: offline.themes,
-    "audit": lambda: offline.audit,
+    "audit": lambda: audit.audit,
     "completion": lambda: manual.completion,
     "man": lambda: manual.man,
     "get": lambda: etcdctl_keys.get,

@@ -26,6 +26,7 @@ from etcdtui.errors import EtcdtuiError, NoHostAnswers, ProviderError
 from etcdtui.imports import resume_collecting
 from etcdtui.model.cluster import State
 from etcdtui.model.state.availability import reason_of
+from etcdtui.model.state.events import UNSHARED
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import Provider
 from etcdtui.providers.factory import connect_and_import, create_provider, open_provider
@@ -119,6 +120,9 @@ def running(
         _print_warnings(provider)
         session.start(began)
         yield session
+    for event in session.events():
+        if event.kind == UNSHARED:
+            print_error(f"warning: {event.text}")
     if text := take_announcement(session.profile):
         print_error(f"warning: {text}")
 

@@ -29,7 +29,7 @@ _ROUTINE = re.compile(
     r"|transport is closing|client disconnected|code = Canceled desc = context canceled|; CANCEL"
     r"|(?:lease_revoke|revoke).*lease not found|compaction:.*has been compacted"
     r"|skipped (?:attributes update of|updating attributes of|removing already) removed (?:member|peer)"
-    r"|schema version: missing|found invalid file.*(?:lost\+found|tmp|etcd\.log)"
+    r"|schema version: missing|found invalid file.*(?:lost\+found|tmp|etcd\.log|etcdtui-history)"
     r"|^Failed to start \S|\.service:? (?:Failed with result|failed\.)|entered failed state"
 )
 """The warnings of every start, of a client that leaves, of replayed requests, and systemd's repetitions."""

@@ -72,7 +72,7 @@ _STAMP = r"\d{8}T\d{6}(\.\d{6})?Z"
 _TAG = rf"({_PLAN}|{_STAMP})(-({_PLAN}|restored|forced|names|ca|drop|\d+))*"
 _SCRATCH = r"snapshot-[0-9a-f]{16}\.db|etcdtui-(replay|trial)-[0-9a-f]{16}"
 # These are work files, which a killed plan of any release leaves without a mark.
-_RESERVED_NAME = r"(.*\.)?etcdtui-(part(\.\d+)?|operations|(replay|trial)-[0-9a-f]{16})"
+_RESERVED_NAME = r"(.*\.)?etcdtui-(part(\.\d+)?|operations|history|(replay|trial)-[0-9a-f]{16})"
 
 ARCHIVE = LeftoverKind(
     "archive",
@@ -225,9 +225,14 @@ BOOKKEEPING = LeftoverKind(
     origin="any plan",
     where="locks and saved start commands in `/run/etcdtui` and `~/.local/state/etcdtui`; "
     "`.etcdtui-made` next to backups; `NAME.unfinished` of a bootstrap; "
-    "the Lease `etcdtui-NAME`; other `etcdtui/` annotations",
+    "the team's history in `DATA.etcdtui-history`; the Leases `etcdtui-NAME` and `etcdtui-NAME.history`; "
+    "other `etcdtui/` annotations",
     needed="while you use etcdtui",
-    patterns=((Area.STATE, r".*\.lock"), (Area.SAVED_COMMANDS, r"(retired\.)?json")),
+    patterns=(
+        (Area.STATE, r".*\.lock"),
+        (Area.SAVED_COMMANDS, r"(retired\.)?json"),
+        (Area.DATA, "etcdtui-history"),
+    ),
     removed_by="`rm` or `kubectl`",
 )
 

@@ -15,6 +15,8 @@ from etcdtui.providers.parts.orchestration import Orchestration
 from etcdtui.providers.parts.reading import Inspector, Observer
 
 if TYPE_CHECKING:
+    from etcdtui.providers.offline.boot import BootSite
+    from etcdtui.providers.parts.history import HistoryFile
     from etcdtui.providers.parts.hosts import ControlPlanes, HostAccess
     from etcdtui.providers.parts.leftovers import Leftovers
     from etcdtui.providers.parts.nodes import Data, Lifecycle, Locking, Provisioning, Settings
@@ -96,6 +98,15 @@ class Provider(ABC):
     @abstractmethod
     def close(self) -> None:
         """Release all resources within one second, even if hosts do not respond."""
+
+    def history_files(self) -> Sequence[HistoryFile]:
+        """Return the copies of the team's history, also those that cannot be reached. Must not block."""
+        return ()
+
+    def boot_site(self, node: str) -> BootSite:
+        """Return a node's programs, to restore a snapshot beside its member. Raises ProviderError."""
+        del node
+        raise NotOffered("only hosts that are reached over SSH can run it instead")
 
     def open_neighbor(self, node: str, service: str) -> AbstractContextManager[Provider]:
         """Return a provider for another cluster's etcd on the host of a node. Raises ProviderError."""

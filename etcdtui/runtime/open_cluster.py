@@ -11,6 +11,7 @@ from etcdtui.ops.engine.executors import Context
 from etcdtui.providers.base import Provider
 from etcdtui.providers.parts.reading import Logs
 from etcdtui.runtime.diagnosis.data_loss import Depth
+from etcdtui.runtime.team_history import TeamHistory
 from etcdtui.tasks import Tasks
 
 
@@ -32,6 +33,10 @@ class OpenCluster(Context, Protocol):
     @property
     def logs(self) -> Logs | None:
         """The source of the members' logs, or None if they cannot be read."""
+
+    @property
+    def team(self) -> TeamHistory:
+        """The plans that all accounts have recorded on the nodes."""
 
     @property
     def snapshots(self) -> Snapshots:

@@ -55,6 +55,7 @@ lazy from etcdtui.runtime.monitoring.backups import Backups, last_state
 lazy from etcdtui.runtime.monitoring.history import MAX_QUEUED_WRITES, History, history_file
 lazy from etcdtui.runtime.monitoring.prometheus import Prometheus
 lazy from etcdtui.runtime.polling.planned_work import PlannedWork
+lazy from etcdtui.runtime.team_history import TeamHistory
 
 MAX_EVENTS = 2000
 """The number of events that the timeline retains."""
@@ -277,6 +278,12 @@ class Session:
         return self._audit
 
     @cached_property
+    def team(self) -> TeamHistory:
+        team = TeamHistory(self.whole_provider, self._publish)
+        self._own(team.close)
+        return team
+
+    @cached_property
     def diagnosis(self) -> DiagnosisService:
         service = DiagnosisService(self, self._poller, lambda: self._plans_dir)
         # If two threads get here at once, both must use the same service.
@@ -438,6 +445,7 @@ class Session:
         self._may_be_twin = has_other_routes(seen)
         self.subscribe(self._data.on_poll)
         self.diagnosis.watch_facts()
+        self.team.watch(self.tasks)
 
         if self.snapshots.every:
             self._own(Backups(self, self.snapshots, on_saved).join)
@@ -668,6 +676,12 @@ class Session:
         reader.revision = revision
         return reader.scan(start, end)
 
+    def lend_nodes(self) -> tuple[Provider, ClusterState]:
+        """Return the means to run a temporary etcd on a node. Raises UsageError if that is forbidden."""
+        if self.changes_forbidden:
+            raise UsageError("in read-only mode, nothing runs on the nodes")
+        return self.whole_provider, self.settled()
+
     def writer(self, member_id: int) -> EtcdWriter:
         """Return write access to a member. Raises Unreachable or UsageError."""
         if self.read_only:
@@ -737,9 +751,11 @@ class Session:
         """Run a reviewed plan. `override` and `accept_data_loss` are short for a `consent` with them."""
         consent = consent or Consent(override, accept_data_loss)
         self._running_plan = plan.id
+        began = time.time()
         try:
             with lost_terminal.running_plan(cancel):
                 result = self.changes.execute(plan, consent=consent, progress=progress, cancel=cancel)
+                self.team.record(result, began, self._latest)
                 lost_terminal.plan_ended(result, shlex.split(self.target))
             return result
         finally:

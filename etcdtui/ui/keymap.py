@@ -33,6 +33,13 @@ KEYS: tuple[Key, ...] = (
     Key("audit", "e", "app.list('audit')", "audit log", "Cluster"),
     Key("keys", "b", "app.keys", "browse, edit or delete keys", "Cluster", footer="keys"),
     Key("snapshots", UNBOUND, "app.list('snapshots')", "snapshots", "Cluster"),
+    Key(
+        "boot-snapshot",
+        UNBOUND,
+        "app.list('boot-snapshot')",
+        "verify that the newest backup restores",
+        "Cluster",
+    ),
     Key("alarms", UNBOUND, "app.list('alarms')", "alarms", "Cluster"),
     Key("leases", UNBOUND, "app.list('leases')", "leases and locks", "Cluster"),
     Key("requests", UNBOUND, "app.list('requests')", "requests by method", "Cluster"),

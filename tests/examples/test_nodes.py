@@ -34,6 +34,8 @@ def test_stop_and_start(shell, prod):
     shell.run("etcdtui start-all prod")
     prod.assert_serves()
     assert "start-all" in shell.table("etcdtui audit --last 5")
+    shell.cli.audit.unlink()
+    assert "summary" in shell.table("etcdtui audit prod")
 
 
 def test_restarts(shell, prod):

@@ -49,6 +49,7 @@ def test_snapshots(shell, single):
 
     shutil.copy(file, shell.home / "snapshot.db")
     assert f"revision {single.revision()}" in shell.run("etcdtui snapshot verify snapshot.db")
+    assert "served" in shell.run("etcdtui snapshot verify snapshot.db --boot")
     assert f", {single.revision()}, " in shell.run("etcdtui snapshot status snapshot.db")
     shell.run("etcdtui snapshot restore snapshot.db --data-dir restored")
     assert revision_of(shell.home / "restored/member/snap/db") == single.revision()

@@ -39,6 +39,7 @@ from etcdtui.providers.process_identity import ProcessIdentity
 from etcdtui.runtime.fleet import NoCluster
 from etcdtui.runtime.monitoring.history import History
 from etcdtui.runtime.session import Session
+from etcdtui.runtime.team_history import TeamHistory
 from etcdtui.tasks import Tasks
 from tests.ops.stored_args import step_args
 from tests.support.timeouts import scaled_timeout
@@ -279,6 +280,7 @@ class ScriptedSession(Session):
         self._events = deque[Event]()
         self.started = threading.Event()
         self.diagnosis = SimpleNamespace(run=self.diagnose, watch_remedies=lambda: None)
+        self.team = TeamHistory(EndpointsProvider("demo", ["http://127.0.0.1:2379"]), self._events.extend)
         self.poked = 0
         self.reconnected = 0
         self.health_runs = 0

@@ -26,14 +26,14 @@ from etcdtui.model.text import as_sentence, duration, sanitize
 from etcdtui.model.timeline.lineage import lineage
 from etcdtui.model.timeline.past import PRECISION, Work
 from etcdtui.model.timeline.sightings import SYMPTOMS
-from etcdtui.model.unknown import Unknown
+from etcdtui.model.timeline.team import FinishedPlan
 from etcdtui.model.verdict import judge
 from etcdtui.model.views.charts import CHARTS, Values, sparkline
 from etcdtui.model.views.tables import status_columns, status_objects
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.shared.copies.successors import was_replaced_by
 from etcdtui.runtime.diagnosis.sources import gather
-from etcdtui.runtime.monitoring.audited_work import audited_work
+from etcdtui.runtime.monitoring.audited_work import audited_work, team_work
 from etcdtui.runtime.monitoring.history import History, history_file, with_present
 
 SAMPLE_DURATION = 2.0
@@ -50,8 +50,10 @@ def report(args: argparse.Namespace) -> int:
             now = session.check_data(session.state())
             gathered = gather(session, now)
             clues = session.diagnosis.read_clues(now, (*findings(now), *gathered))
-            works = _works(session.audit, session.profile, now)
-            result = Report(now, history, now.wall_time - args.since, gathered, clues, works)
+            team = session.team.read()
+            works, gaps = _works(session.audit, team.plans, session.profile, now)
+            since = now.wall_time - args.since
+            result = Report(now, history, since, gathered, clues, works, (*gaps, *team.problems))
     if args.output == "json":
         document = result.object()
         _redact(document)
@@ -79,11 +81,17 @@ def _history(profile: str) -> History:
         raise UsageError(f"cannot read the history: {error}", "rename the file") from None
 
 
-def _works(log: AuditLog, profile: str, now: ClusterState) -> list[Work] | Unknown:
+def _works(
+    log: AuditLog, team: Sequence[FinishedPlan], profile: str, now: ClusterState
+) -> tuple[list[Work], list[str]]:
+    """Return the plans of all accounts, and the reason if this account's may be missing."""
+    gaps = []
     try:
-        return audited_work(log.read(), profile, now)
+        lines = list(log.read())
     except AuditError as error:
-        return Unknown(error.message)
+        lines = []
+        gaps.append(f"what was done is missing: {error.message}")
+    return [*audited_work(lines, profile, now), *team_work(lines, team, now.wall_time)], gaps
 
 
 @dataclass(slots=True)
@@ -105,7 +113,8 @@ class Report:
         since: float,
         evidence: Iterable[Finding] = (),
         clues: Sequence[Clue] = (),
-        works: Sequence[Work] | Unknown = (),
+        works: Sequence[Work] = (),
+        gaps: Sequence[str] = (),
     ) -> None:
         self._now = now
         self._since = since
@@ -114,7 +123,7 @@ class Report:
         self._unchecked = unchecked((*findings(now), *evidence))
 
         stored = with_present(list(history.changes(now.wall_time)), now)
-        own = lineage(stored, () if isinstance(works, Unknown) else works, was_replaced_by)
+        own = lineage(stored, works, was_replaced_by)
         self._timeline = Timeline(own, since)
         self._findings = _over_time([s.state for s in own.states if s.state.wall_time >= since], evidence)
 
@@ -122,8 +131,7 @@ class Report:
         events = history.events(now.wall_time, max(since, own.since - PRECISION))
         self._events = [event for event in events if not event.routine_for]
         self._gaps = [event.text for event in events if event.kind == "history"]
-        if isinstance(works, Unknown):
-            self._gaps.append(f"what was done is missing: {works.reason}")
+        self._gaps += gaps
 
         self._charts = {
             sanitize(row.name, 60): history.charts(

@@ -5,8 +5,8 @@ import os
 import re
 import sys
 import time
-from collections.abc import Callable, Sequence
-from contextlib import AbstractContextManager, nullcontext
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import AbstractContextManager, contextmanager, nullcontext
 from fnmatch import fnmatchcase
 from functools import partial
 from itertools import compress
@@ -40,6 +40,7 @@ from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.ops.engine.retry import retry_during_transition
 from etcdtui.ops.shared.backups import retention, save_snapshot
 from etcdtui.ops.shared.backups.address import is_address
+from etcdtui.ops.shared.backups.boot import verify_by_boot
 from etcdtui.ops.shared.backups.local_copies import locate
 from etcdtui.ops.shared.backups.save_snapshot import Destination
 from etcdtui.ops.shared.backups.snapshots import (
@@ -52,6 +53,7 @@ from etcdtui.ops.shared.backups.snapshots import (
 )
 from etcdtui.ops.shared.backups.store import SnapshotStore
 from etcdtui.ops.shared.saving.backup import back_up
+from etcdtui.providers.base import Provider
 from etcdtui.runtime.diagnosis import held_before
 from etcdtui.runtime.identify import note_process
 from etcdtui.runtime.session import Session
@@ -284,10 +286,13 @@ def _locations(args: argparse.Namespace) -> list[str]:
 
 
 def verify(args: argparse.Namespace) -> int:
+    if has_selector(args) and not args.boot:
+        raise UsageError("a cluster is needed only with --boot", "add --boot, or name only the file")
     store, name = locate(args.file)
+    identity = Path(args.identity) if args.identity else None
     if is_address(args.file) or name.endswith(".age"):
         location = store.location(name)
-        status = store.verify(name, Path(args.identity) if args.identity else None)
+        status = store.verify(name, identity)
         record = store.record(name)
     else:
         path = user_path(args.file)
@@ -299,10 +304,15 @@ def verify(args: argparse.Namespace) -> int:
     message = f"{location}: {status.sentence()}"
     if record is not None and record.v2 and record.has_v2_file:
         message += f", and {plural(record.v2.keys, 'v2 key')}"
+    proof = None
+    if args.boot:
+        proof = verify_by_boot(store, name, identity, record, partial(_open_nodes, args, record))
+        message += f"; {proof.sentence()}"
     if args.output == "json":
         print_outcome(
             "done",
             message,
+            boot=proof and proof._asdict(),
             file=location,
             revision=status.revision,
             size=status.size,
@@ -319,10 +329,22 @@ def verify(args: argparse.Namespace) -> int:
     if record is not None and revision and (record.revision or 0) > revision:
         text = f"its record says revision {record.revision}, which is wrong; restore uses the file"
         print_error(f"note: the snapshot is valid, but {text}")
-    if record is not None and (flaw := _flaw(record)):
+    if flaw := (record and _flaw(record)) or (proof and proof.warning):
         print_error(f"warning: {flaw}")
         return exit_codes.WARNINGS
     return 0
+
+
+@contextmanager
+def _open_nodes(args: argparse.Namespace, record: Origin | None) -> Iterator[tuple[Provider, ClusterState]]:
+    """A snapshot has secrets, so it goes only to its own cluster or a named one, and never to the default."""
+    config = read_config(args)
+    if not has_selector(args):
+        if record is None or record.cluster not in config.profiles:
+            raise UsageError("add a PROFILE to use one of its hosts")
+        args.profile = record.cluster
+    with opened(args, config) as session:
+        yield session.lend_nodes()
 
 
 def _flaw(record: Origin) -> str:

@@ -364,8 +364,13 @@ def _snapshots(commands: Subparsers) -> None:
     add_table_output(listed)
     listed.set_defaults(command="snapshot list")
     verify = add_command(verbs, "verify", "verify a snapshot")
-    verify.examples = ("snapshot verify snapshot.db",)
+    verify.examples = ("snapshot verify snapshot.db", "snapshot verify snapshot.db --boot")
     verify.add_argument("file", metavar="FILE", help="a file, or an address in object storage")
+    text = "with --boot, use a host of this cluster if this machine has no etcd (default: the snapshot's)"
+    verify.add_argument("profile", nargs="?", metavar="PROFILE", help=text)
+    text = "also restore it into a temporary etcd, and compare its keys with the snapshot's record"
+    verify.add_argument("--boot", action="store_true", help=text)
+    add_target(verify, named=False)
     verify.add_argument("--identity", metavar="FILE", help="decrypt the snapshot with the secret key in FILE")
     add_output(verify, "text", "json")
     verify.set_defaults(command="snapshot verify")
@@ -489,8 +494,11 @@ def _offline(commands: Subparsers) -> None:
     example.examples = ("config example > config.yaml",)
     example.set_defaults(command="config example")
     add_command(commands, "themes", "list the themes").examples = ("themes",)
-    audit = add_command(commands, "audit", "show the audit log")
-    audit.examples = ("audit --last 5",)
+    audit = add_command(commands, "audit", "show the audit log, and the plans of other accounts")
+    audit.examples = ("audit --last 5", "audit prod")
+    text = "show only this cluster, with the plans of other accounts (default: all clusters, without them)"
+    audit.add_argument("profile", nargs="?", metavar="PROFILE", help=text)
+    add_target(audit, named=False)
     audit.add_argument(
         "--last",
         type=number(1, 1_000_000),

@@ -15,6 +15,7 @@ _TAIL = 140
 class ClueKind(StrEnum):
     """The values appear in JSON."""
 
+    PLAN = "plan"
     CRASH = "crash"
     RESTART = "restart"
     ELECTION = "election"
@@ -26,6 +27,7 @@ class ClueKind(StrEnum):
     SETTING = "setting"
 
 
+_SUBJECTS = {ClueKind.ELECTION: "leader", ClueKind.PLAN: "another account's plan"}
 _VERBS = {
     ClueKind.CRASH: " failed",
     ClueKind.RESTART: " restarted",
@@ -63,7 +65,7 @@ class Clue(NamedTuple):
     def is_news(self) -> bool:
         """Whether clients can notice it, such as an election. A page without a problem has all news."""
         is_plain_start = self.kind is ClueKind.START and not self.changes
-        is_event = self.kind in (ClueKind.RESTART, ClueKind.ELECTION, ClueKind.REQUESTS)
+        is_event = self.kind in (ClueKind.PLAN, ClueKind.RESTART, ClueKind.ELECTION, ClueKind.REQUESTS)
         return is_plain_start or is_event or self.affects_clients
 
     def line(self, now: float, *, whole: bool = False) -> str:
@@ -72,7 +74,7 @@ class Clue(NamedTuple):
         comma = "," if ages else ""
         count = f" {self.times:,} times{comma}" if self.times > 1 else ""
         period = f" {' to '.join(ages)} ago" if ages else ""
-        subject = "leader" if self.kind is ClueKind.ELECTION else sanitize(name_list(self.members), 200)
+        subject = _SUBJECTS.get(self.kind) or sanitize(name_list(self.members), 200)
         text = sanitize(self.text)
         if len(text) > _HEAD + _TAIL and not whole:
             # A Go error ends with its reason.

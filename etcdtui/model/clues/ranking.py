@@ -8,13 +8,14 @@ from etcdtui.model.clues.answers import http_clues, probe_clues, request_clues
 from etcdtui.model.clues.changes import retention_clues, setting_clues, start_clues
 from etcdtui.model.clues.clue import Clue, ClueKind
 from etcdtui.model.clues.logs import dead_members, event_clues, log_clues
-from etcdtui.model.clues.recent import election_clues, launches, restart_clues
+from etcdtui.model.clues.recent import election_clues, launches, plan_clues, restart_clues, team_work
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding
 from etcdtui.model.observed.elections import OwnWork
 from etcdtui.model.observed.evidence import Evidence
 from etcdtui.model.observed.facts import ClusterFacts
+from etcdtui.model.timeline.team import FinishedPlan
 
 
 def clues_of(
@@ -23,12 +24,14 @@ def clues_of(
     evidence: Evidence,
     findings: Sequence[Finding],
     work: Iterable[OwnWork] = (),
+    colleagues: Sequence[FinishedPlan] = (),
 ) -> tuple[Clue, ...]:
     """Return new and frequent evidence first. The kinds take turns, so that none fills the few lines."""
     codes = {finding.code for finding in findings}
-    work = (*work, *launches(evidence))
+    work = (*work, *launches(evidence), *team_work(state, colleagues))
     restarted = (finding for finding in findings if finding.code in (Code.MEMBER_RESTARTED, Code.OOM_KILLED))
     clues = (
+        *plan_clues(state, colleagues),
         *restart_clues(state, evidence, work, {name for finding in restarted for name in finding.members}),
         *election_clues(state, evidence, work),
         *log_clues(state, evidence, codes),

@@ -11,6 +11,7 @@ from etcdtui.model.observed.elections import OwnWork
 from etcdtui.model.observed.evidence import Evidence, NodeEvidence, Start
 from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.text import duration
+from etcdtui.model.timeline.team import FinishedPlan
 
 MARGIN = 1.5
 """Seconds by which a time can be wrong. Metrics and the raft lines of etcd 3.4 have only whole seconds."""
@@ -18,6 +19,7 @@ _ELECTION_MARGIN = 0.5
 """Seconds after a step. It is below the election timeout, so that a crash after the step is not excused."""
 _LOG_DELAY = 10.0
 """Seconds from the start of a process to its first log line."""
+_MAX_PLANS = 3
 _FROM_METRICS = "according to the metrics, which show only the last start"
 
 
@@ -26,6 +28,19 @@ def launches(evidence: Evidence) -> Iterator[OwnWork]:
     times = {name: node.launched_at for name, node in evidence.items() if node.launched_at}
     for name, moment in times.items():
         yield OwnWork(0.0, moment + MARGIN, frozenset({name}), may_elect=moment == min(times.values()))
+
+
+def team_work(state: ClusterState, plans: Iterable[FinishedPlan]) -> Iterator[OwnWork]:
+    for plan in plans:
+        rows = (row for row in state.rows if row.member and row.member.hex_id in plan.started)
+        yield OwnWork(plan.began, plan.ended, frozenset(row.name for row in rows), plan.may_elect)
+
+
+def plan_clues(state: ClusterState, plans: Sequence[FinishedPlan]) -> list[Clue]:
+    """The last plans of other accounts. Their clocks may be ahead of ours."""
+    recent = [plan for plan in plans if abs(state.wall_time - plan.ended) < RECENT_PERIOD]
+    times = {plan: min(plan.ended, state.wall_time) for plan in recent[-_MAX_PLANS:]}
+    return [Clue(ClueKind.PLAN, (), plan.sentence(), first=at, last=at) for plan, at in times.items()]
 
 
 def restart_clues(

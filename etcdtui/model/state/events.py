@@ -39,6 +39,8 @@ class Event:
     """The node, if this is a warning that a node gets whenever it is started or stopped."""
 
 
+UNSHARED = "unshared"
+"""The kind of the event for a plan that no node has taken into the team's history."""
 _ROUTINE_KINDS = frozenset({"action", "node", "member", "up", "provider"})
 
 

@@ -60,6 +60,7 @@ from etcdtui.providers.settings.node_config import NodeConfig
 lazy from etcdtui.etcd.rpc import dial
 lazy from etcdtui.providers.certs.layout import TlsLayout
 lazy from etcdtui.providers.kube.set_parts import SetParts
+lazy from etcdtui.providers.kube.statefulset.history import LeaseHistory
 lazy from etcdtui.providers.kube.statefulset.observe.comeback import judge_all, polled_evidence
 lazy from etcdtui.providers.kube.statefulset.observe.pod_evidence import read_pods
 lazy from etcdtui.providers.kube.statefulset.pods.comebacks import read_evidence
@@ -498,6 +499,9 @@ class KubeProvider(KubePods):
         for owner in owners:
             for name, uid in list(owner.review_helpers.items()):
                 owner.delete_object(name, owner.pod_path(name), uid, gracePeriodSeconds=1)
+
+    def history_files(self) -> Sequence[LeaseHistory]:
+        return [LeaseHistory(provider) for provider in self.siblings.all()]
 
     def _owner_of(self, node: str) -> KubeProviderBase:
         return self.siblings.of(node)

@@ -32,6 +32,7 @@ from etcdtui.providers.local.cluster import (
 )
 from etcdtui.providers.local.cluster_file import CLUSTER_FILE, locked
 from etcdtui.providers.local.data_dir import LocalArchive
+from etcdtui.providers.local.history import LocalHistory
 from etcdtui.providers.local.leftovers import LocalLeftovers
 from etcdtui.providers.local.lifecycle import LocalLifecycle
 from etcdtui.providers.local.node import LocalNode, send, wait_for_exit
@@ -120,6 +121,9 @@ class LocalProvider(Provider, Observer):
         """A copy of the directory has the same token."""
         token = self._cluster.spec.token
         return Location((("directory", self._site),), (("local", token),), f"local:{token}")
+
+    def history_files(self) -> Sequence[LocalHistory]:
+        return [LocalHistory(self.directory)]
 
     def node_names(self) -> tuple[str, ...]:
         return tuple(self._cluster.nodes)

@@ -49,11 +49,14 @@ from etcdtui.tasks import Tasks
 lazy from etcdtui.model.findings.hosts import drift
 lazy from etcdtui.providers.certs.layout import TlsLayout
 lazy from etcdtui.providers.settings.comebacks import read_comebacks
+lazy from etcdtui.providers.offline.boot import BootSite
 lazy from etcdtui.providers.ssh import peers, this_host
 lazy from etcdtui.providers.ssh.connection.connection import Connection
 lazy from etcdtui.providers.ssh.connection.local import LocalConnection
 lazy from etcdtui.providers.ssh.doctor import check_connection
 lazy from etcdtui.providers.ssh.endpoint import TunneledEndpoint, tls_files, with_member_certificate
+lazy from etcdtui.providers.ssh.host.data.boot import boot_site
+lazy from etcdtui.providers.ssh.host.data.history import HostHistory
 lazy from etcdtui.providers.ssh.host.detect.detection import ServiceSettings
 lazy from etcdtui.providers.ssh.host.detect.drift import check_host, host_facts
 lazy from etcdtui.providers.ssh.host.etcd_host import EtcdHost
@@ -653,6 +656,12 @@ class SshProvider(Provider, LoggedIn):
                 self._forbidden.add(host.id)
                 self.notes += (f"{why}: its etcdctl is used instead",)
                 self.add_event(Severity.WARNING, self.notes[-1])
+
+    def history_files(self) -> Sequence[HostHistory]:
+        return [HostHistory(host) for host in self.hosts().values() if not host.available]
+
+    def boot_site(self, node: str) -> BootSite:
+        return boot_site(self.host(node))
 
     def data_dirs(self) -> dict[EtcdHost, str]:
         """Return each host's data directory, or its service or unit name if that is unknown."""

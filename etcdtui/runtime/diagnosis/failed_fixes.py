@@ -11,7 +11,7 @@ from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.nodes import KillNode
 from etcdtui.ops.arguments.rolling import MoveLeader
 from etcdtui.ops.engine.executors import only_reads
-from etcdtui.ops.engine.plan import Outcome
+from etcdtui.ops.engine.plan import Outcome, Step
 from etcdtui.ops.engine.records.store import PlanStore, StepStatus, StoredPlan
 
 MAX_AGE = 900.0
@@ -82,23 +82,27 @@ def _own_work(stored: StoredPlan, state: ClusterState) -> Iterator[OwnWork]:
             continue
         is_running = progress.mark is StepStatus.RUNNING and stored.running
         ended = state.wall_time if is_running else _time(progress.time)
-        members = frozenset(
-            row.name
-            for row in state.rows
-            if step.has(Trait.ALL_NODES)
-            or not step.node
-            or step.node == row.name
-            or (row.node and row.node.is_named(step.node))
-            or (row.member and row.member_id == step.member)
-        )
-        # A kill simulates a crash, which should look like one.
-        if step.has(_STARTS) and not isinstance(step.args, KillNode):
+        if (members := members_started_by(step, state)) is not None:
             yield OwnWork(began, ended, members)
-        elif isinstance(step.args, MoveLeader) or (
-            step.has(Trait.STOPS) and not isinstance(step.args, KillNode)
-        ):
-            yield OwnWork(began, ended, frozenset())
         began = ended
+
+
+def members_started_by(step: Step, state: ClusterState) -> frozenset[str] | None:
+    """Return the rows that a step may start; None if it cannot even cause an election."""
+    if isinstance(step.args, KillNode):
+        # A kill simulates a crash, which should look like one.
+        return None
+    if not step.has(_STARTS):
+        return frozenset() if isinstance(step.args, MoveLeader) or step.has(Trait.STOPS) else None
+    return frozenset(
+        row.name
+        for row in state.rows
+        if step.has(Trait.ALL_NODES)
+        or not step.node
+        or step.node == row.name
+        or (row.node and row.node.is_named(step.node))
+        or (row.member and row.member_id == step.member)
+    )
 
 
 def _end_time(stored: StoredPlan) -> float:

@@ -223,7 +223,8 @@ class DiagnosisService:
         """Probe the nodes, and return the evidence that the findings do not explain. `run` includes it."""
         facts = self._read_facts(state)
         work = read_own_work(self._plans_dir(), state)
-        return clues_of(state, facts, collect(self._session, state, facts), findings, work)
+        evidence = collect(self._session, state, facts)
+        return clues_of(state, facts, evidence, findings, work, self._session.team.of_colleagues())
 
     def _read_facts(self, state: ClusterState) -> ClusterFacts:
         return self._facts.read(replace(state, rows=distinct_rows(state)), state.scaled(FACTS_TIMEOUT))

@@ -99,6 +99,7 @@ def investigate(
         work: the steps whose restarts and elections are no evidence.
     """
     probing = session.tasks.submit("evidence", lambda: evidence or collect(session, state, facts))
+    colleagues = session.tasks.submit("team history", session.team.of_colleagues)
     report = check_health()
     findings = complete(session, state, report, with_hashes=with_hashes)
     futures.wait([probing])
@@ -114,7 +115,7 @@ def investigate(
     incident = Incident(state, facts, nodes, findings, killed or {})
     links = peer_links(incident)
     findings = explain(incident, links)
-    clues = clues_of(state, facts, nodes, findings, work)
+    clues = clues_of(state, facts, nodes, findings, work, colleagues.result())
     return replace(report, findings=findings, links=links, changed_at=incident.changed_at, clues=clues)
 
 

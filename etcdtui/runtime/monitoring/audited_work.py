@@ -1,16 +1,18 @@
-"""Reads the plans that have run on a cluster from the audit log."""
+"""Reads the plans that have run on a cluster from the audit log and the team's history."""
 
+import heapq
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from datetime import datetime
+from datetime import UTC, datetime
 from typing import Any
 
 from etcdtui.debug_log import suppress
 from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.identity import Identity
 from etcdtui.model.timeline.past import AuditedMember, Roll, Work
+from etcdtui.model.timeline.team import FinishedPlan
 from etcdtui.ops.arguments.purposes import Purpose, purpose_of
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.ops.engine.records.audit import Phase
+from etcdtui.ops.engine.records.audit import Phase, Record
 
 Line = Mapping[str, Any]
 
@@ -43,6 +45,56 @@ def audited_work(lines: Iterable[Line], profile: str, state: ClusterState) -> li
             if any(line["phase"] in (Phase.BEGIN, Phase.END) for line in run):
                 works.append(_work(run))
     return works
+
+
+def with_team_plans(lines: Sequence[Line], plans: Iterable[FinishedPlan], cluster: str) -> list[Line]:
+    """Add one record for each plan that the audit log lacks. The log keeps its own order."""
+    summaries = [_summary(plan, cluster) for plan in _not_in(lines, plans)]
+    return list(heapq.merge(lines, summaries, key=lambda line: str(line.get("time"))))
+
+
+def _not_in(lines: Iterable[Line], plans: Iterable[FinishedPlan]) -> list[FinishedPlan]:
+    own = {str(line.get("plan")) for line in lines}
+    return [plan for plan in plans if plan.plan not in own]
+
+
+def _summary(plan: FinishedPlan, cluster: str) -> Line:
+    record = Record(
+        Phase.END,
+        profile=cluster,
+        provider="",
+        cluster=cluster,
+        cluster_id=None,
+        plan=plan.plan,
+        action=plan.action,
+        total=plan.steps,
+        step=plan.steps_done,
+        call=plan.title,
+        outcome=plan.outcome,
+        result=plan.progress,
+        duration=plan.ended - plan.began,
+        who={"user": plan.who, "sudo_user": None, "tty": None, "client": None},
+    )
+    ended = datetime.fromtimestamp(plan.ended, UTC).isoformat(timespec="milliseconds")
+    return record.to_json() | {"phase": "summary", "time": ended, "cluster_id": plan.cluster_id or None}
+
+
+def team_work(lines: Iterable[Line], plans: Iterable[FinishedPlan], now: float) -> Iterator[Work]:
+    """Yield the plans that the audit log lacks. They belong to the cluster whose nodes have them."""
+    for plan in _not_in(lines, plans):
+        purpose = Purpose.NONE if plan.undoes else purpose_of(plan.action)
+        # The other account's clock may be ahead. A bootstrap in the future would hide the whole timeline.
+        yield Work(
+            plan.title,
+            plan.who,
+            min(plan.began, now),
+            min(plan.ended, now),
+            plan.outcome,
+            plan.progress,
+            plan.is_done,
+            creates_cluster=Purpose.CREATES_CLUSTER in purpose and plan.ended < now,
+            rebuilds=Purpose.REBUILDS in purpose,
+        )
 
 
 def _work(run: Sequence[Line]) -> Work:

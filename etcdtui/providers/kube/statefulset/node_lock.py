@@ -26,10 +26,11 @@ _POLL_INTERVAL = 0.5
 
 
 class KubeLease:
-    """The Lease of one StatefulSet."""
+    """The Lease of one StatefulSet. With a `suffix` to its name, it is another Lease than the lock."""
 
-    def __init__(self, client: KubeProviderBase) -> None:
+    def __init__(self, client: KubeProviderBase, suffix: str = "") -> None:
         self._client = client
+        self._suffix = suffix
         self._abandoned_version = ""
         """The resourceVersion at which the Lease was last seen without renewals."""
         self.released: Json | None = None
@@ -87,7 +88,7 @@ class KubeLease:
         return f"/apis/coordination.k8s.io/v1/namespaces/{self._client.reader().namespace}/leases"
 
     def _name(self) -> str:
-        return f"etcdtui-{self._client.reader().name}"
+        return f"etcdtui-{self._client.reader().name}{self._suffix}"
 
     def read(self) -> Json | None:
         return self._client.reader().api.find(f"{self._folder()}/{self._name()}")

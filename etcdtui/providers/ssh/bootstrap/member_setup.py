@@ -17,6 +17,7 @@ from etcdtui.model.settings import etcd_config
 from etcdtui.model.settings.config_file import load_or_empty
 from etcdtui.model.state.membership import initial_cluster_flag
 from etcdtui.model.text import sanitize
+from etcdtui.model.timeline.team import HISTORY_NAME
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.certs import provided
 from etcdtui.providers.certs.issue import Names
@@ -159,6 +160,7 @@ def _writable_dir(data_dir: str) -> str:
 _MOVE_DATA = Script(
     EXISTS,
     rf"""
+rm -f -- "${{1%/}}.{HISTORY_NAME}"
 exists "$1" || {{ echo "no data there"; exit 0; }}
 to=$1.destroyed.$(date -u +%Y%m%dT%H%M%SZ) || exit
 mv -T -- "$1" "$to" && rm -rf -- "${{to:?}}/{LATCH_NAME}" && echo "data moved to $to"
@@ -168,8 +170,9 @@ mv -T -- "$1" "$to" && rm -rf -- "${{to:?}}/{LATCH_NAME}" && echo "data moved to
 _FIND_WAL = Script(HAS_WAL, '! has_wal "$1" || echo yes')
 _DELETE_DATA = Script(
     EXISTS,
-    r"""
-exists "$1" || { echo "no data there"; exit 0; }
+    rf"""
+rm -f -- "${{1%/}}.{HISTORY_NAME}"
+exists "$1" || {{ echo "no data there"; exit 0; }}
 rm -rf -- "$1" && echo "deleted $1"
 """,
     needs="rm",

@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 
 from etcdtui.model.cluster_names import shorten_stored, with_short_name
 from etcdtui.model.text import sanitize
+from etcdtui.runtime.monitoring.audited_work import with_team_plans
 from etcdtui.ui.rendering.spans import Line, Span
 from etcdtui.ui.screens.lists.base import ListAction, ListColumn, ListScreen
 from etcdtui.ui.screens.panel import Panel
@@ -33,7 +34,9 @@ class AuditedChange(NamedTuple):
     def title(self) -> str:
         """Return the planned command or the direct request, else the name of the action."""
         first = self.records[0]
-        planned = first.get("call") if first.get("phase") == "plan" or not first.get("plan") else ""
+        planned = (
+            first.get("call") if first.get("phase") in ("plan", "summary") or not first.get("plan") else ""
+        )
         return sanitize(str(planned or first.get("action") or "-"))
 
     @property
@@ -44,6 +47,8 @@ class AuditedChange(NamedTuple):
         outcome = str(last.get("outcome") or "")
         if phase in ("refused", "cancelled"):
             return phase
+        if phase == "summary":
+            return sanitize(outcome, 12)
         if last.get("total") == 0:
             return "done"
         ended = phase == "end" and (outcome != "done" or last.get("step") == last.get("total"))
@@ -187,6 +192,28 @@ class AuditScreen(ListScreen[AuditedChange, None]):
 
     def read(self) -> Sequence[AuditedChange]:
         return changes(list(self.session.audit.read()))
+
+    def action_reload(self) -> None:
+        """Show this account's log at once, and the plans of other accounts when the nodes reply."""
+
+        def read_all() -> tuple[Sequence[AuditedChange], Sequence[str]]:
+            team = self.session.team.read()
+            lines = with_team_plans(list(self.session.audit.read()), team.plans, self.session.profile)
+            return changes(lines), team.problems
+
+        def show_all(result: tuple[Sequence[AuditedChange], Sequence[str]]) -> None:
+            items, problems = result
+            self.notes = [(Span(problem, "warn"),) for problem in problems]
+            self.status = ""
+            self.show_items(items)
+
+        def show_own(items: Sequence[AuditedChange]) -> None:
+            self.show_items(items)
+            self.load(read_all, show_all, self.show_error, "read", subject="reading the history on the nodes")
+
+        self.status = "reading"
+        self.redraw()
+        self.load(self.read, show_own, self.show_error, "read", subject="reading the audit log")
 
     def counts(self) -> Line:
         problem = self.session.audit.problem

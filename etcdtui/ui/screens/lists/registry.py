@@ -1,6 +1,7 @@
 """The lists that the console opens by name. Each name is also the ID of a key in `etcdtui.ui.keymap`."""
 
 from collections.abc import Callable, Mapping
+from functools import partial
 from typing import Any
 
 from etcdtui.runtime.session import Session
@@ -26,4 +27,5 @@ LISTS: Mapping[str, Callable[[Session], ListScreen[Any, Any]]] = {
     "settings": SettingsScreen,
     "users": UsersScreen,
     "snapshots": SnapshotsScreen,
+    "boot-snapshot": partial(SnapshotsScreen, boots_newest=True),
 }

@@ -15,6 +15,7 @@ from etcdtui.model.health import Remedy
 from etcdtui.model.identity import Identity, Relation
 from etcdtui.model.text import duration, sanitize, si_bytes
 from etcdtui.ops.shared.backups.address import is_address
+from etcdtui.ops.shared.backups.boot import BootProof, verify_by_boot
 from etcdtui.ops.shared.backups.catalog import Backup, backups_in
 from etcdtui.ops.shared.backups.local_copies import readable, verified_keys
 from etcdtui.ops.shared.backups.snapshots import SnapshotStatus, directory_for
@@ -48,8 +49,9 @@ class SnapshotsScreen(ListScreen[Backup, None]):
     TITLE_TEXT = "Snapshots"
     EMPTY_TEXT = "No snapshots. T saves one, and a adds a directory or bucket that has some"
 
-    def __init__(self, session: Session) -> None:
+    def __init__(self, session: Session, *, boots_newest: bool = False) -> None:
         super().__init__(session)
+        self._boots_newest = boots_newest
         default = [str(directory_for(name)) for name in (session.profile, *session.state().names)]
         self._places = list(dict.fromkeys(filter(None, (*default, session.snapshots.to))))
         self._last_added = ""
@@ -57,6 +59,7 @@ class SnapshotsScreen(ListScreen[Backup, None]):
         self._feed: Feed[Backup | EtcdtuiError] | None = None
         self._verified: dict[str, SnapshotStatus | EtcdtuiError | None] = {}
         """By location: the result of a verification; None while it runs."""
+        self._booted: dict[str, BootProof] = {}
         self._identity = ""
         """The path of the secret key for encrypted snapshots."""
         self._opening: object = None
@@ -92,6 +95,9 @@ class SnapshotsScreen(ListScreen[Backup, None]):
             if not found:
                 self.notes = [*self.notes, (Span(sanitize(f"Searched: {', '.join(places)}"), "dim"),)]
             arrived([error] if error else [])
+            if self._boots_newest and self.items:
+                self._with_secret_key(self._boot, self.items[0])
+            self._boots_newest = False
 
         self.on_unmount()
         self.status = "reading"
@@ -140,7 +146,11 @@ class SnapshotsScreen(ListScreen[Backup, None]):
             return ("when saved", "") if backup.origin else ("no", "warn")
         if (result := self._verified[backup.location]) is None:
             return "verifying", "warn"
-        return ("✔ just now", "ok") if isinstance(result, SnapshotStatus) else ("✖ failed", "bad")
+        if not isinstance(result, SnapshotStatus):
+            return "✖ failed", "bad"
+        if (proof := self._booted.get(backup.location)) is None:
+            return "✔ just now", "ok"
+        return ("▲ restores", "warn") if proof.warning else ("✔ restores", "ok")
 
     def _relation(self, backup: Backup) -> Relation | None:
         cluster = Identity.of(self.session.state())
@@ -158,6 +168,8 @@ class SnapshotsScreen(ListScreen[Backup, None]):
         result = self._verified.get(item.location)
         origin = item.origin
         verdict = result.sentence() if isinstance(result, SnapshotStatus) else str(result or "")
+        if isinstance(result, SnapshotStatus) and (proof := self._booted.get(item.location)):
+            verdict = "; ".join(filter(None, (proof.warning, proof.sentence(), verdict)))
         pairs = [("verification", verdict), ("name", item.name), ("in", str(item.store.storage))]
         if origin is None:
             writer = (
@@ -190,6 +202,7 @@ class SnapshotsScreen(ListScreen[Backup, None]):
         return (
             ListAction("enter", "browse", with_key(partial(self._open, self._browser))),
             ListAction("v", "verify", with_key(self._verify)),
+            ListAction("b", "boot", with_key(self._boot)),
             ListAction("c", "compare", with_key(partial(self._open, self._comparison))),
             self.starting("R", "restore", "restore", restore_options),
             ListAction("T", "save", on_list=lambda: self.console.start(Remedy("snapshot-save"))),
@@ -219,11 +232,25 @@ class SnapshotsScreen(ListScreen[Backup, None]):
     def _identity_file(self) -> Path | None:
         return Path(self._identity) if self._identity else None
 
-    def _verify(self, backup: Backup) -> None:
+    def _boot(self, backup: Backup) -> None:
+        def verify(identity: Path | None) -> SnapshotStatus:
+            status = backup.verify(identity)
+            self._booted[backup.location] = verify_by_boot(
+                backup.store,
+                backup.name,
+                identity,
+                backup.origin,
+                lambda: contextlib.nullcontext(self.session.lend_nodes()),
+            )
+            return status
+
+        self._verify(backup, verify)
+
+    def _verify(self, backup: Backup, check: Callable[[Path | None], SnapshotStatus] | None = None) -> None:
         def ended(result: SnapshotStatus | EtcdtuiError) -> None:
             self._verified[backup.location] = result
             if isinstance(result, UsageError):
-                # A wrong secret key or missing credentials say nothing about the snapshot.
+                # A wrong secret key, missing credentials or a missing etcd say nothing about the snapshot.
                 del self._verified[backup.location]
                 self._failed(result)
             elif isinstance(result, EtcdtuiError):
@@ -233,7 +260,7 @@ class SnapshotsScreen(ListScreen[Backup, None]):
         if self._verified.get(backup.location, False) is not None:
             self._verified[backup.location] = None
             self.redraw()
-            verify = partial(backup.verify, self._identity_file())
+            verify = partial(check or backup.verify, self._identity_file())
             self.load(verify, ended, ended, subject="verifying the snapshot")
 
     def _failed(self, error: EtcdtuiError) -> None:

@@ -14,6 +14,7 @@ from etcdtui.model.notes import Note
 from etcdtui.model.text import name_list
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.kube.statefulset.bitnami.disaster_recovery import SUSPENDED
+from etcdtui.providers.kube.statefulset.history import HISTORY_SUFFIX
 from etcdtui.providers.kube.statefulset.node_lock import KubeLease
 from etcdtui.providers.kube.statefulset.observe.resources import Json, referenced_objects
 from etcdtui.providers.kube.statefulset.observe.spec import (
@@ -129,7 +130,7 @@ class ObjectSearch:
                 yield Removable(fields, partial(hand_over, self._client))
 
     def _entries(self, objects: dict[str, Json]) -> Iterator[Removable]:
-        """Yield our annotations, the backups in Secrets, and the Lease."""
+        """Yield our annotations, the backups in Secrets, and the Leases."""
         for path, data in objects.items():
             delete = partial(self._reader.api.patch, path)
             for key, value in read_annotations(data).items():
@@ -152,8 +153,9 @@ class ObjectSearch:
                     remove = partial(self._client.update_object, path, partial(_without_key, key))
                     yield Removable(leftover, remove)
 
-        if lease := self._read("the Lease", KubeLease(self._client).read):
-            yield Removable(Leftover(kinds.BOOKKEEPING, "", _name_of(lease), age=age_of(lease)))
+        for suffix in ("", HISTORY_SUFFIX):
+            if lease := self._read("the Lease", KubeLease(self._client, suffix).read):
+                yield Removable(Leftover(kinds.BOOKKEEPING, "", _name_of(lease), age=age_of(lease)))
 
     def _is_named(self, key: str) -> bool:
         """Return whether the template, the configuration or a current pod names a key of a Secret."""

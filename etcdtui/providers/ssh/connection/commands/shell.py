@@ -102,6 +102,14 @@ class Background:
         with suppress(ValueError, *_channel_errors()):
             self._channel.sendall(b"\n")
 
+    def send(self, data: bytes) -> bool:
+        """Write to the command's stdin. Return False if the channel is closed or broken, or stalls."""
+        with suppress(ValueError, *_channel_errors()):
+            self._channel.settimeout(6 * TIMEOUT)
+            self._channel.sendall(data)
+            return True
+        return False
+
     def ended(self) -> bool:
         """Return whether the command is known to have exited."""
         return bool(self._channel.closed or self._channel.exit_status_ready())

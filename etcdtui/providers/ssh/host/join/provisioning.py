@@ -20,6 +20,7 @@ from etcdtui.providers.operation import Operation, is_for_review
 from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.commands.shell import SAFELY, shown
+from etcdtui.providers.ssh.host.data.history import HostHistory
 from etcdtui.providers.ssh.host.detect.detection import DetectedService
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.files import stamp
@@ -511,6 +512,7 @@ def _decommission(host: EtcdHost) -> StepResult | str:
     # Without its settings, no later session would find the record. The other hosts keep theirs.
     with suppress(ProviderError):
         host.records.save("")
+        HostHistory(host).delete()
     manager.retire(files, ending)
     host.data_dir.unfence(data_dir)
     host.refresh()

@@ -139,7 +139,7 @@ for cache in $caches; do
     find "$cache" -mindepth 1 -maxdepth 1 -mtime +7 -exec rm -rf {} + 2>/dev/null
     part=$(mktemp -d "$cache/part.XXXXXX") || continue
     extract etcd || { echo 'it has no etcd binary' >&2; exit 1; }
-    extract etcdutl || extract etcdctl
+    extract etcdutl; extract etcdctl
     [ -z "$full" ] && [ -x "$part/etcd" ] || continue
     [ -n "$(version "$part/etcd")" ] || { echo 'its etcd does not run outside the container' >&2; exit 1; }
     chmod 755 "$part" && sync "$part"/* && mv -T "$part" "$cache/$name"
