@@ -122,9 +122,7 @@ def test_interrupted_move_is_resumed_without_a_profile(lab, by_hand, cli, named,
 def test_lost_host_of_a_tls_cluster_is_replaced_by_a_saved_plan(lab, by_hand, cli, tmp_path):
     by_hand.up(tls=True, folder=FOLDER)
     key = tmp_path / "ca-key.pem"
-    key.write_bytes(
-        by_hand.authority.key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
-    )
+    key.write_bytes(by_hand.authority.key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()))
     key.chmod(0o600)
     files = f"{{ca: {FOLDER}/ca.crt, cert: {FOLDER}/member.crt, key: {FOLDER}/member.key}}"
     file = cli.config(f"profiles:\n  prod:\n    kind: ssh\n    hosts: [n1]\n    host_tls: {files}\n")

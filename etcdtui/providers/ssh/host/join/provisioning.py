@@ -1,6 +1,7 @@
 """Finds hosts without a member, provisions them like the other hosts, and decommissions or reuses them."""
 
 import contextlib
+import posixpath
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import replace
@@ -279,7 +280,10 @@ class Provisioning:
 
         Raises NodeError if the data directory is unknown.
         """
-        pattern = _with_full_program(read(sibling), sibling.etcd.cwd)
+        source = read(sibling)
+        files = _full_paths(source.settings, sibling.etcd.cwd)
+        program = full_path(source.program, sibling.etcd.cwd)
+        pattern = replace(source, program=program, settings={**source.settings, **files})
         others = {key for key in initial_cluster if key != node.name}
         name = node.member or member_name(host.name, self.member_names(host), others)
         theirs = pattern.settings.get("name")
@@ -290,7 +294,8 @@ class Provisioning:
         ):
             # Debian's unit names the member after its host.
             name = adapted if (adapted := hostname(host)) not in ("", "localhost", *others) else name
-        changes = adapted_settings(host, sibling, pattern.settings, substitutions(host, sibling, name, node))
+        swaps = substitutions(host, sibling, name, node)
+        changes = files | adapted_settings(host, sibling, pattern.settings, swaps)
         joining = _join_settings(node, name, initial_cluster, {**pattern.settings, **changes})
         changes |= {key: value for key, value in joining.items() if value}
         if not (changes.get("data-dir") or pattern.settings.get("data-dir", "")).startswith("/"):
@@ -298,12 +303,13 @@ class Provisioning:
         return pattern, changes, name
 
 
-def _with_full_program(pattern: SettingsSource, cwd: str) -> SettingsSource:
-    """Resolve ``./etcd``, unless the settings need that working directory too. A new host has another."""
-    files = (path for name, path in pattern.settings.items() if path and name.endswith("-file"))
-    if not all(path.startswith("/") for path in files):
-        return pattern
-    return replace(pattern, program=full_path(pattern.program, cwd))
+def _full_paths(settings: Mapping[str, str], cwd: str) -> dict[str, str]:
+    """Resolve the files that are named relative to a working directory. A new host has another."""
+    return {
+        name: posixpath.normpath(posixpath.join(cwd, path))
+        for name, path in settings.items()
+        if cwd and name.endswith("-file") and path and not path.startswith("/")
+    }
 
 
 def _is_unconfigured(host: EtcdHost) -> bool:
