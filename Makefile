@@ -6,6 +6,9 @@ VENV ?= .venv
 BIN := $(VENV)/bin
 DEV := $(VENV)/.dev-installed
 DEMO := $(VENV)/.demo-installed
+NEEDS_3_15 := import sys; sys.exit(sys.version_info < (3, 15))
+# This names a target only if the environment is missing, or if its Python is too old, is gone or has no pip.
+NEW_VENV := $(if $(shell { $(BIN)/python -c 'import pip; $(NEEDS_3_15)'; } 2>/dev/null && echo works),,.new-venv)
 INSTALL := $(BIN)/python -m pip install --quiet --disable-pip-version-check --use-pep517
 
 .PHONY: demo help test test-quick test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm test-containers test-examples check lint coverage bench bench-kubeadm mutants chaos histories failed-reads routine faults soak test-matrix installations lab-hosts lab-kube lab-kubeadm tools compiled docs site runbooks runbooks-hosts pictures pictures-hosts pictures-kube pictures-bootstrap lock wheel standalone man clean
@@ -285,8 +288,19 @@ compiled: $(DEV)
 	@$(BIN)/python -m compileall -q etcdtui tests
 	@ls tests/__pycache__/test_docs.*-pytest-*.pyc >/dev/null 2>&1 || $(BIN)/python -m pytest --collect-only -q >/dev/null || :
 
-$(BIN)/python:
-	@$(PYTHON) -c 'import sys; sys.exit("Python 3.15 or newer is needed: make PYTHON=/path/to/python3.15 ...") if sys.version_info < (3, 15) else None'
+# The old environment is deleted only if a new one can be made. One with another name may have other uses, so it stays.
+.PHONY: .new-venv
+.new-venv:
+	@$(PYTHON) -c '$(NEEDS_3_15)' 2>/dev/null || { \
+		echo "etcdtui needs Python 3.15 or newer, but $(PYTHON) is $$($(PYTHON) --version 2>/dev/null || echo 'not available')."; \
+		echo "Install it, for example with uv (https://docs.astral.sh/uv/), which needs no root: uv python install 3.15"; \
+		echo "Then run make again. If python3.15 is not on your PATH, add PYTHON=/path/to/python3.15"; \
+		exit 1; } >&2
+	@if [ -e $(VENV)/pyvenv.cfg ]; then \
+		echo "The environment in $(VENV) has no working Python 3.15 with pip."; \
+		[ $(VENV) = .venv ] || { echo "Delete it, or choose another directory with VENV=" >&2; exit 1; }; \
+		rm -rf .venv; \
+	fi
 	@echo "Creating a Python environment in $(VENV)."
 	@$(PYTHON) -m venv $(VENV)
 
@@ -297,7 +311,7 @@ ETCD_RELEASES ?= https://github.com/etcd-io/etcd/releases/download
 CLOCK = (seconds=0; while sleep 1 && kill -0 $$$$ 2>/dev/null; do seconds=$$((seconds + 1)); \
 	[ $$((seconds % 5)) != 0 ] || { [ ! -t 1 ] || printf '\r\033[K'; echo "waiting for pip: $${seconds}s"; }; done)
 # The demo needs only some of the locked packages. pip accepts no hashes in such an installation, so it gets the versions alone.
-$(DEMO): pyproject.toml requirements/dev.txt | $(BIN)/python
+$(DEMO): pyproject.toml requirements/dev.txt $(NEW_VENV)
 	@sed -n '/==/s/ \\$$//p' requirements/dev.txt >$(VENV)/versions.txt
 	@echo "Installing the Python packages, once. This takes one to five minutes."
 	@$(BIN)/python -m etcdtui.providers.local.download $(ETCD_RELEASES) & download=$$!; \
@@ -306,7 +320,7 @@ $(DEMO): pyproject.toml requirements/dev.txt | $(BIN)/python
 	[ $$code = 0 ] || { kill $$download 2>/dev/null; exit 1; }; wait $$download
 	@touch $@
 
-$(DEV): pyproject.toml requirements/build.txt requirements/dev.txt | $(BIN)/python
+$(DEV): pyproject.toml requirements/build.txt requirements/dev.txt $(NEW_VENV)
 	$(INSTALL) -r requirements/build.txt
 	$(INSTALL) --no-build-isolation --no-deps -r requirements/dev.txt
 	$(INSTALL) --no-build-isolation --no-deps -e .
