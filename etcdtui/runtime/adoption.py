@@ -21,8 +21,9 @@ from etcdtui.config.remote import KubeProfile, SshProfile
 from etcdtui.config.reunion import copy_state, newer_record
 from etcdtui.debug_log import suppress
 from etcdtui.errors import UsageError
-from etcdtui.model.cluster import ClusterState
+from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.identity import Identity, share_address
+from etcdtui.model.state.availability import reason_of
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.shared.backups.snapshots import SnapshotError, directory_for
@@ -102,8 +103,8 @@ def prepare(
     Raises UsageError or ConfigError.
     """
     if not state.members_known:
-        why = sanitize(state.members_error or state.provider_error) or "no endpoint is responding"
-        raise UsageError(f"cannot read the member list: {why}")
+        why, hint = _obstacle(state)
+        raise UsageError(f"cannot read the member list: {sanitize(why)}", sanitize(hint))
 
     replaced = config.profiles.get(name)
     former_names = [
@@ -116,6 +117,18 @@ def prepare(
     if former_names := [former for former in dict.fromkeys(former_names) if former != name]:
         keys["former_names"] = former_names
     return Adoption(keys, writer.with_profile(file, name, keys, replace=name in config.profiles), state)
+
+
+def _obstacle(state: ClusterState) -> tuple[str, str]:
+    """Return the reason why the member list is unknown, and the advice for it."""
+    failed = [row for row in state.rows if row.endpoint and not row.reading.answered]
+    if not failed or state.answers:
+        hint = "give a user and its password with --user" if state.members_denied else ""
+        return state.provider_error or state.members_error or "no endpoint is responding", hint
+
+    # A member that rejects the certificate or the login says more than a member that is down.
+    row = min(failed, key=lambda row: (row.state is State.DOWN, row.reading.tls_error is None))
+    return reason_of(state, row), row.reading.hint
 
 
 def _has_files(name: str) -> bool:

@@ -29,7 +29,7 @@ def test_adopt_by_endpoints_does_not_overwrite_a_profile_by_default(cli: Cli, tm
         assert cli("adopt", "old", "--endpoints", seed, "--overwrite").returncode == 0
         assert "# mine" in file.read_text() and cli("status", "old").returncode == 0
     gone = cli("adopt", "late", "--endpoints", seed)
-    assert gone.returncode == 2 and "cannot read the member list" in one_line(gone)
+    assert gone.returncode == 2 and "cannot read the member list: connection refused" in one_line(gone)
 
 
 def test_adopted_tls_files_are_found_from_another_directory(cli, tmp_path, monkeypatch):
@@ -37,6 +37,9 @@ def test_adopted_tls_files_are_found_from_another_directory(cli, tmp_path, monke
     flags = f"--cacert {files.ca.name} --cert {files.client_cert.name} --key {files.client_key.name}"
     with running(tmp_path / "kv", 1, tls=files) as cluster:
         monkeypatch.chdir(files.ca.parent)
+        for given, advice in (("", ": --cacert)"), (f"--cacert {files.ca.name}", ": --cert, --key)")):
+            error = one_line(cli("adopt", "new", "--endpoints", cluster.urls[0], *given.split()))
+            assert "TLS failed: " in error and error.endswith(advice)
         assert cli("adopt", "new", "--endpoints", cluster.urls[0], *flags.split()).returncode == 0
         monkeypatch.chdir("/")
         assert cli("put", "a", "1", "new").stdout == "OK\n"
