@@ -24,12 +24,12 @@ SIZE = (80, 24)
 HEALTHY = "3 of 3 voters healthy"
 OUTAGE_PROMPT = r"To confirm the outage, type the cluster name \(prod\):"
 _EXIT = re.compile(r"\[exit (\d+)\]$")
-_ERROR = re.compile(r"(?:etcdtui|Error): .*")
+_ERROR = re.compile(r"(?:etcdtui|Error): .*(?:\n {4}\S.*)*")
 
 
-def _without_padding(error):
-    """Remove the spaces that make the terminal wrap an error between its words."""
-    return re.sub(r" {5,}", " ", error[0])
+def _unwrapped(error):
+    """Join the lines of an error, and remove the spaces that make the terminal wrap its command."""
+    return re.sub(r"\n? {4,}", " ", error[0])
 
 
 class Shell:
@@ -95,7 +95,7 @@ class Shell:
         print(end.string, flush=True)
         assert int(end[1]) in (code if isinstance(code, tuple) else (code,))
         assert "Traceback" not in end.string
-        return _ERROR.sub(_without_padding, end.string[: end.start()].strip())
+        return _ERROR.sub(_unwrapped, end.string[: end.start()].strip())
 
     def run(self, line, code=0, size=SIZE):
         with self.started(line, size) as terminal:

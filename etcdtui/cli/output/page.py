@@ -4,13 +4,12 @@ import math
 import os
 import shutil
 import sys
-import textwrap
 from collections.abc import Sequence
 from enum import StrEnum
 
 from rich.cells import cell_len
 
-from etcdtui.cli.output.printing import can_redraw, soft_wrapped
+from etcdtui.cli.output.printing import can_redraw, soft_wrapped, wrap
 from etcdtui.model.text import QUOTED, sanitize
 
 MAX_WIDTH = 110
@@ -121,20 +120,3 @@ def has_color() -> bool:
 
 def terminal_page() -> Page:
     return Page(shutil.get_terminal_size().columns, color=has_color())
-
-
-def wrap(text: str, room: int, start: str, margin: str) -> list[str]:
-    """Break a text into lines, the first after `start` and the others after `margin`.
-
-    A command in backticks stays whole. So does a long path or URL, which Rich would fold or cut.
-    """
-    glued = QUOTED.sub(lambda quoted: quoted[0].replace(" ", "\0"), text.strip())
-    lines = textwrap.wrap(
-        glued,
-        max(1, room),
-        initial_indent=start,
-        subsequent_indent=margin,
-        break_long_words=False,
-        break_on_hyphens=False,
-    )
-    return [line.replace("\0", " ") for line in lines] or [start]

@@ -4,6 +4,7 @@ import contextlib
 import os
 import re
 import sys
+import textwrap
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, TextIO
 
@@ -12,7 +13,7 @@ lazy import yaml
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import UsageError
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import QUOTED, sanitize
 
 _SHELL_WORD = re.compile(r"""( *)((?:(?<!\w)'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^ ])+)""")
 """The spaces before a word, and the word with its quoted parts. An apostrophe starts no quote."""
@@ -27,6 +28,23 @@ class Prompts:
     """Entered during a prompt, so that a running plan does not draw over the question."""
 
 
+def wrap(text: str, room: int, start: str, margin: str) -> list[str]:
+    """Break a text into lines, the first after `start` and the others after `margin`.
+
+    A command in backticks stays whole. So does a long path or URL, which Rich would fold or cut.
+    """
+    glued = QUOTED.sub(lambda quoted: quoted[0].replace(" ", "\0"), text.strip())
+    lines = textwrap.wrap(
+        glued,
+        max(1, room),
+        initial_indent=start,
+        subsequent_indent=margin,
+        break_long_words=False,
+        break_on_hyphens=False,
+    )
+    return [line.replace("\0", " ") for line in lines] or [start]
+
+
 def soft_wrapped(text: str, columns: int, used: int = 0) -> str:
     """Add spaces, so that the terminal wraps a line between its words. The text begins at cell `used`.
 
@@ -37,10 +55,9 @@ def soft_wrapped(text: str, columns: int, used: int = 0) -> str:
 
     padded = ""
     for space, word in _SHELL_WORD.findall(text):
-        column = (used + len(space)) % columns
-        crosses_edge = column + cell_len(word) > columns
-        if padded and crosses_edge and _CONTINUATION + cell_len(word) <= columns:
-            space += " " * (columns - column + _CONTINUATION)
+        room = -used % columns
+        if padded and len(space) + cell_len(word) > room and _CONTINUATION + cell_len(word) <= columns:
+            space = " " * (room + _CONTINUATION)
         padded += space + word
         used += cell_len(space + word)
     return padded
@@ -115,12 +132,13 @@ def progress_line() -> Iterator[Callable[[str], None]]:
 
 
 def print_error(text: str, label: str = "etcdtui") -> None:
-    """Print a line to stderr; ignore a closed stream."""
-    line = f"{label}: {sanitize(text)}"
+    """Print a line to stderr, or a paragraph if that is a terminal. Ignore a closed stream."""
+    lines = [f"{label}: {sanitize(text)}"]
     with contextlib.suppress(OSError, ValueError):  # only a terminal has a size
-        line = soft_wrapped(line, os.get_terminal_size(sys.stderr.fileno()).columns)
+        if columns := os.get_terminal_size(sys.stderr.fileno()).columns:
+            lines = [soft_wrapped(line, columns) for line in wrap(lines[0], columns, "", " " * _CONTINUATION)]
     with suppress(OSError, ValueError):
-        print(line, file=sys.stderr, flush=True)
+        print("\n".join(lines), file=sys.stderr, flush=True)
 
 
 def manifests(objects: Iterable[Mapping[str, Any]]) -> str:
