@@ -4,6 +4,7 @@ import argparse
 import re
 from collections.abc import Callable
 from typing import Any, NoReturn, override
+lazy import difflib
 
 from etcdtui.cli import log_file
 from etcdtui.cli.parsing.help import (
@@ -12,6 +13,7 @@ from etcdtui.cli.parsing.help import (
     KUBERNETES_OPTIONS,
     PLAN_OPTIONS,
     help_text,
+    leaf_commands,
     usage,
 )
 from etcdtui.config import profiles
@@ -58,9 +60,19 @@ class Parser(argparse.ArgumentParser):
         """Parse a full command line."""
         parsed, rest = self.parse_known_args(list(args or ()), namespace)
         if rest:
-            command = parsed.command.removesuffix("-node")
-            raise UsageError(f"unrecognized arguments: {' '.join(rest)}", f"{self.prog} {command} --help")
+            command = f"{self.prog} {parsed.command.removesuffix('-node')}"
+            near = self._similar_flag(command, rest)
+            raise UsageError(f"unrecognized arguments: {' '.join(rest)}{near}", f"{command} --help")
         return parsed
+
+    def _similar_flag(self, command: str, words: list[str]) -> str:
+        """Return a suggestion for the first unknown flag, or an empty string."""
+        # With their dashes, all short flags would look similar.
+        typed = next((word.partition("=")[0].lstrip("-") for word in words if word.startswith("-")), "")
+        leaves = (leaf for leaf in leaf_commands(self) if leaf.prog == command)
+        flags = {flag.lstrip("-"): flag for leaf in leaves for flag in leaf._option_string_actions}
+        near = difflib.get_close_matches(typed, flags, n=1, cutoff=0.65)
+        return f"; did you mean {flags[near[0]]}?" if near else ""
 
     def parse_known_args(self, args: Any = None, namespace: Any = None) -> Any:
         """Allow options between positional arguments, as in ``scale 5 --yes prod``.

@@ -74,7 +74,7 @@ def test_help_flag_and_help_command_print_the_same(capsys: pytest.CaptureFixture
         main(["scale", "--help"])
     text = capsys.readouterr().out
     assert text.startswith("usage: etcdtui scale N [PROFILE] [options]\n")
-    assert text.endswith("examples:\n  etcdtui scale 5 prod\n")
+    assert text.partition("\nexamples:\n")[2].startswith("  etcdtui scale 5 prod\n")
     with pytest.raises(SystemExit):
         main(["help", "scale"])
     assert capsys.readouterr().out == text
@@ -97,6 +97,12 @@ def test_own_options_come_first_as_sentences_with_defaults(commands, monkeypatch
         ("frob", "unknown command 'frob' (etcdtui --help-all)"),
         ("snapshot sav", "unknown command 'sav'; did you mean save? (etcdtui snapshot --help)"),
         ("snapshot save --frob", "unrecognized arguments: --frob (etcdtui snapshot save --help)"),
+        ("stop n1 --dryrun", "unrecognized arguments: --dryrun; did you mean --dry-run? (etcdtui stop --help)"),
+        ("certs --wid", "unrecognized arguments: --wid; did you mean --wide? (etcdtui certs list --help)"),
+        (
+            "status --endpoint=a:1",
+            "unrecognized arguments: --endpoint=a:1; did you mean --endpoints? (etcdtui status --help)",
+        ),
     ],
 )
 def test_usage_error_points_to_the_relevant_help(
