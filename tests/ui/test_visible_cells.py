@@ -97,11 +97,11 @@ def test_review_result_and_timeline_name_the_member_of_the_table(cells: Cells) -
     cells.order("rename")
     cells.shows("etcd1")
     cells.order(f"open {REVIEW}")
-    for text in ("Stop etcd1 (n1)?", "etcd1 (n1) leads", "y: run"):
+    for text in ("Stop etcd1?", "etcd1 leads", "y: run"):
         cells.shows(text)
     cells.terminal.keys("d")
-    cells.shows("1. stop etcd on etcd1 (n1)")
+    cells.shows("1. stop etcd on etcd1")
 
     cells.terminal.keys("y")
-    cells.shows("Stop etcd1 (n1): Done")
-    cells.shows("Stop etcd1 (n1): done")
+    cells.shows("Stop etcd1: Done")
+    cells.shows("Stop etcd1: done")

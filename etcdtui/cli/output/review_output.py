@@ -4,7 +4,8 @@ from collections.abc import Iterator, Sequence
 from enum import IntEnum, auto
 
 from etcdtui.cli.consent import how_to_waive
-from etcdtui.cli.output.page import MAX_WIDTH, wrap
+from etcdtui.cli.output.page import MAX_WIDTH
+from etcdtui.cli.output.printing import wrap
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import plural, sanitize, upper_first
 from etcdtui.model.views.member_names import MemberNames
@@ -60,11 +61,11 @@ def format_review(
     for remark in summary(plan, verdicts, target, state, consent, can_confirm=can_confirm):
         if is_brief and remark.is_detail:
             continue
-        text = members.shown((remark.with_members(members) if is_brief else remark).text)
+        text = members.shown(remark.with_members(members).text)
         suffix = f" [{remark.check}]" if remark.check else ""
         lines += _wrapped(remark.label or _PREFIXES.get(remark.kind, "  "), text + suffix, columns)
         lines += [f"    {line}" for line in remark.lines]
-    if legend := members.legend():
+    if legend := members.legend({step.node for step in plan.steps}):
         lines.append(legend)
 
     lines += _step_lines(plan, members, detail)
@@ -95,7 +96,7 @@ def _step_lines(plan: Plan, members: MemberNames, detail: Detail) -> Iterator[st
         return
 
     for number, step in enumerate(plan.steps, 1):
-        yield f"{number}. {members.shown(sanitize(step.title))}"
+        yield f"{number}. {members.shown(members.briefly(sanitize(step.title)))}"
         yield f"     {sanitize(step.call)}"
         if detail is Detail.COMMANDS:
             yield from (f"       {line}" for line in command_lines(step))

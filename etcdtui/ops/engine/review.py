@@ -42,7 +42,7 @@ class Remark(NamedTuple):
     """For a refusal that can be waived: the name of its check."""
 
     def with_members(self, names: MemberNames) -> Remark:
-        """Name members in place of their nodes, for a brief review. Other remarks may mean an address."""
+        """Name only the members in a labelled answer. Other remarks may mean a node as an address."""
         return self._replace(text=names.briefly(self.text)) if self.label else self
 
 

@@ -47,14 +47,12 @@ def review_lines(
     names = MemberNames.of(state) if state else SAME_NAMES
     lines: list[Line] = []
     for remark in summary(plan, verdicts, shlex.split(target), state):
-        if details:
-            lines += _remark_lines(remark)
-        elif not remark.is_detail:
+        if details or not remark.is_detail:
             lines += _remark_lines(remark.with_members(names))
 
     if details:
         lines += [(Span(f"  {reason}", "dim"),) for reason in passed_checks(verdicts)]
-    if legend := names.legend():
+    if legend := names.legend({step.node for step in plan.steps}):
         lines.append((Span(legend, "dim", is_verbatim=True),))
 
     if details:

@@ -102,13 +102,13 @@ def test_steps_and_summary_name_the_member_and_keep_the_command(capsys):
         display.show(Progress(0, 1, StepPhase.DONE, "", title="stop n2"))
         display.summarize(result)
     step, summary = screen()
-    assert step.endswith("stop etcd2 (n2)") and summary == "Stopped etcd2 (n2)."
+    assert step.endswith("stop etcd2") and summary == "Stopped etcd2."
 
     plain = PlanLines(names)
     plain.show(Progress(0, 1, StepPhase.RUN, "docker stop n2", is_routine=True))
     plain.summarize(result)
     printed = capsys.readouterr().out
-    assert "run: docker stop n2\n" in printed and "summary: Stopped etcd2 (n2)." in printed
+    assert "run: docker stop n2\n" in printed and "summary: Stopped etcd2." in printed
 
 
 @pytest.mark.parametrize(("message", "count"), [("stopped", 1), ("nothing was left to do", 2)])

@@ -41,11 +41,12 @@ def test_review_names_the_member_and_quotes_calls_and_diffs():
 
     lines = format_review(plan, (), on_other_hosts(), (), Detail.STEPS).splitlines()
 
-    assert lines[0] == "stop etcd2 (n2)"
-    assert [line.strip() for line in lines[-4:]] == [
-        "edit the file of etcd2 (n2)",
+    assert lines[0] == "stop etcd2"
+    assert [line.strip() for line in lines[-5:]] == [
+        "edit the file of etcd2",
         "+ name: n2",
-        "1. stop etcd2 (n2)",
+        "Members and their nodes: etcd2 (n2)",
+        "1. stop etcd2",
         "docker stop n2",
     ]
 

@@ -1,5 +1,7 @@
 """A node is shown under its member's name, and commands, paths and addresses stay as they are."""
 
+from dataclasses import replace
+
 import pytest
 
 from etcdtui.model.views.member_names import MemberNames
@@ -11,15 +13,15 @@ NAMES = MemberNames.of(on_other_hosts())
 @pytest.mark.parametrize(
     ("text", "shown"),
     [
-        ("stop n2", "stop etcd2 (n2)"),
-        ("n2: no data", "etcd2 (n2): no data"),
-        ("Stopped n2. Now etcd2 is down.", "Stopped etcd2 (n2). Now etcd2 is down."),
-        ("restart n1, n3?", "restart etcd1 (n1), etcd3 (n3)?"),
-        ("n1's data (from n3)", "etcd1 (n1)'s data (from etcd3 (n3))"),
-        ("start n2: `etcdtui start n2 prod`", "start etcd2 (n2): `etcdtui start n2 prod`"),
+        ("stop n2", "stop etcd2"),
+        ("n2: no data", "etcd2: no data"),
+        ("Stopped n2. Now etcd2 is down.", "Stopped etcd2. Now etcd2 is down."),
+        ("restart n1, n3?", "restart etcd1, etcd3?"),
+        ("n1's data (from n3)", "etcd1's data (from etcd3)"),
+        ("start n2: `etcdtui start n2 prod`", "start etcd2: `etcdtui start n2 prod`"),
     ],
 )
-def test_node_gets_its_members_name_once(text, shown):
+def test_node_is_called_by_its_members_name(text, shown):
     assert NAMES.shown(text) == shown
     assert NAMES.shown(shown) == shown
 
@@ -34,6 +36,7 @@ def test_node_gets_its_members_name_once(text, shown):
         "add --node n1",
         "run ssh n1 uptime",
         "host n1 does not respond",
+        "Could not resolve hostname n1",
         "add etcd1 on n1",
     ],
 )
@@ -51,3 +54,20 @@ def test_ambiguous_name_is_only_paired_in_the_legend(node):
     names = MemberNames({"n1": "etcd1", node: "etcd2"})
     assert names.shown("etcd1 saves a snapshot in 2 steps") == "etcd1 saves a snapshot in 2 steps"
     assert names.legend() == f"Members and their nodes: etcd2 ({node})"
+
+
+def test_legend_has_the_nodes_of_the_plan():
+    assert NAMES.legend({"n2", ""}) == "Members and their nodes: etcd2 (n2)"
+    assert NAMES.legend() == ""
+
+
+@pytest.mark.parametrize("host", ["n1", "n1.example.net"])
+def test_name_that_is_also_an_address_stays_visible(host):
+    state = on_other_hosts()
+    first, *others = state.members
+    state = replace(state, members=(replace(first, peer_urls=(f"https://{host}:2380",)), *others))
+
+    names = MemberNames.of(state)
+
+    assert names.shown("the certificate of n2 lacks n1") == "the certificate of etcd2 lacks etcd1 (n1)"
+    assert names.briefly("stop n1") == "stop etcd1"
