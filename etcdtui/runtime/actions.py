@@ -24,6 +24,7 @@ from etcdtui.ops.engine.plan import Outcome, Plan, Result, Step, Summary, all_ar
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.runner import Hooks, Runner
+from etcdtui.ops.engine.running.polls import poll
 from etcdtui.ops.engine.running.progress import Progress
 from etcdtui.ops.shared.backups import local_copies as snapshot_copies
 from etcdtui.ops.shared.checks.only_copy import depends_on_data
@@ -32,7 +33,6 @@ from etcdtui.ops.shared.copies.archiving import ArchiveJudge, record_consent
 from etcdtui.ops.shared.copies.lost_writes import final_loss
 from etcdtui.ops.shared.copies.successors import record_successor
 from etcdtui.ops.shared.interrupted.as_record import record_of
-from etcdtui.ops.shared.nodes.read_ahead import moment_of_first_step
 from etcdtui.ops.shared.summary import summarize
 from etcdtui.providers.capabilities import has_member_scripts
 from etcdtui.runtime.open_cluster import OpenCluster
@@ -135,7 +135,6 @@ class ActionService:
         earlier = executed_before(plan, interrupted)
         with ArchiveJudge(plan, earlier, self._session.provider) as judge:
             hooks = Hooks(
-                read_ahead=lambda: moment_of_first_step(self._session.provider, self._session.state(), plan),
                 check_data=self._recheck_data if self._has_pods_at_risk(plan) else None,
                 after_steps=judge,
                 clean_up=sweep_after,
@@ -158,7 +157,7 @@ class ActionService:
     def _recheck_data(self, state: ClusterState) -> ClusterState:
         loss = self._session.check_data(state, "planning").data_loss
         # Reading the volumes can take a while, and the quorum guards need a recent state.
-        return replace(self._session.settled(fresh=True), data_loss=loss)
+        return replace(poll(self._session, settled=True), data_loss=loss)
 
     def _gives_up_data(self, plan: Plan, *, accepted: bool) -> bool:
         """Return whether the cluster's earlier data no longer counts after this plan."""

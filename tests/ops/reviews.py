@@ -66,7 +66,7 @@ def run(
     """Run a plan with the live preconditions only, for stand-ins that have no nodes to read."""
     table = [entry for entry in PRECONDITIONS if entry.is_live]
     checks = RunningChecks(table, lambda now, state: facts_of(now, Request(state, context.provider)), None)
-    hooks = Hooks(**{name: setup.pop(name) for name in ("read_ahead", "check_data") if name in setup})
+    hooks = Hooks(check_data=setup.pop("check_data", None))
     runner = Runner(context, checks, hooks=hooks, **setup)
     return runner.run(plan, consent or Consent(override, accept_data_loss), progress, cancel)
 

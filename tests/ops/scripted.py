@@ -24,10 +24,10 @@ from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.values import HashKv, KeyValue
 from etcdtui.model.cluster import ClusterState, Member, Node, Reading, RunState
 from etcdtui.ops.actions.members import executors as membership
-from etcdtui.ops.engine import link, lock, plan_log, recent_poll, runner, waiting
+from etcdtui.ops.engine import link, lock, plan_log, waiting
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.engine.records.audit import AuditLog
-from etcdtui.ops.engine.running import gate, polls
+from etcdtui.ops.engine.running import gate, polls, verification
 from etcdtui.ops.engine.safety import closing
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.parts.nodes import NewNode
@@ -438,7 +438,7 @@ TTL = 15
 @pytest.fixture
 def clock(monkeypatch: pytest.MonkeyPatch) -> Clock:
     made = Clock()
-    for module in (runner, gate, polls, link, waiting, closing, plan_log, recent_poll, lock, membership):
+    for module in (gate, polls, verification, link, waiting, closing, plan_log, lock, membership):
         monkeypatch.setattr(module, "time", made)
         monkeypatch.setattr(module, "threading", made, raising=False)
     monkeypatch.setattr(lock, "Tasks", lambda _owner: ClockTasks(made))

@@ -156,6 +156,8 @@ class Evaluation(NamedTuple):
     answers: tuple[Answer, ...] = ()
     notes: tuple[Note, ...] = ()
     assurances: tuple[Assurance, ...] = ()
+    may_have_read: bool = False
+    """Whether a precondition of certain steps was asked. Unlike those of all steps, it can take long."""
 
     @property
     def refusals(self) -> tuple[Refusal, ...]:
@@ -290,16 +292,18 @@ class RunningChecks:
         facts = self._facts_before(plan, index, state)
         refusals: list[Refusal] = []
         notes: list[Note] = []
+        may_have_read = False
         for precondition in self._table:
             due = [] if precondition.is_live else _when_due(precondition, facts)
             if not due or self._has_just_passed(precondition, facts):
                 continue
 
+            may_have_read |= bool(precondition.needed_by)
             evaluation = self._attempt(precondition, due)
             self._passed_at[precondition] = time.monotonic() if not (index or evaluation.refusals) else None
             refusals += evaluation.refusals
             notes += (note for note in evaluation.notes if note not in plan.notes)
-        return Evaluation(tuple(refusals), tuple(notes))
+        return Evaluation(tuple(refusals), tuple(notes), may_have_read=may_have_read)
 
     def ask_live(self, plan: Plan, index: int, state: ClusterState) -> Evaluation:
         """Ask the live preconditions that are due before a step."""

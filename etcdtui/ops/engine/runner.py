@@ -6,9 +6,8 @@ After the last step, the closing check decides whether the plan has succeeded.
 """
 
 import threading
-import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import AbstractContextManager, contextmanager, nullcontext
+from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from functools import partial
 
@@ -36,11 +35,11 @@ from etcdtui.ops.engine.lock import held
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Step
 from etcdtui.ops.engine.plan_log import PlanLog
 from etcdtui.ops.engine.preconditions import RunningChecks
-from etcdtui.ops.engine.recent_poll import is_reusable
 from etcdtui.ops.engine.records.audit import Phase
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.running.execution import Execution
 from etcdtui.ops.engine.running.gate import CheckData, Gate
+from etcdtui.ops.engine.running.polls import can_share
 from etcdtui.ops.engine.running.progress import Progress, StepPhase
 from etcdtui.ops.engine.running.results import DoneStep, cancellation, failed_closing, failure, success
 from etcdtui.ops.engine.running.run import PlanStopped, Run
@@ -81,8 +80,6 @@ def one_plan_per_cluster(plan: Plan) -> Iterator[None]:
 class Hooks:
     """The work of the layers above the engine during a plan."""
 
-    read_ahead: Callable[[], AbstractContextManager[None]] = nullcontext
-    """Begins the moment of the first step, once the locks are held. A further poll ends it."""
     check_data: CheckData | None = None
     """Updates `ClusterState.data_loss` before the first step and before each restart."""
     after_steps: Callable[[Plan, Sequence[StepResult], ClusterState], None] | None = None
@@ -159,10 +156,12 @@ class _Steps:
             run.log.write(Phase.PLAN, before=run.state)
             run.log.reserve()
             is_waived = self._gate.consent.waives(CHANGE_LOCK)
-            with held(lock, run.plan, run.context, self._note_lock, overridden=is_waived) as run.lock:
-                for reason in run.lock.waived:
-                    self._gate.waive([replace(Refusal(reason), check=CHANGE_LOCK)])
-                with self._hooks.read_ahead():
+            with Tasks("plan") as tasks:
+                baseline = self._begin_baseline(tasks)
+                with held(lock, run.plan, run.context, self._note_lock, overridden=is_waived) as run.lock:
+                    for reason in run.lock.waived:
+                        self._gate.waive([replace(Refusal(reason), check=CHANGE_LOCK)])
+                    self._closing_check = baseline()
                     self._run_steps()
         except GuardRefused as error:
             run.log.write(Phase.REFUSED, result=str(error))
@@ -187,33 +186,23 @@ class _Steps:
 
     def _run_steps(self) -> None:
         run = self._run
-        if not only_reads(run.plan.steps):
-            self._closing_check = self._begin_closing_check()
-
+        last_poll: ClusterState | None = run.context.state()
         try:
             for index in range(len(run.plan.steps)):
                 run.index = index
-                self._step(run.step)
+                self._step(run.step, last_poll)
+                last_poll = run.state if run.step.verify else None
         finally:
             self._execution.end_steps_ahead()
             self._end_plan(is_done=len(self._done) == len(run.plan.steps))
 
-    def _begin_closing_check(self) -> ClosingCheck:
-        """Record what works before the plan. A remote cluster is polled for the first guards meanwhile."""
-        run = self._run
-        if not is_reusable(run.context, run.context.state(), time.monotonic()):
-            return ClosingCheck(run.context)
-
-        with Tasks("plan") as tasks:
-            recording = tasks.submit("service", partial(ClosingCheck, run.context))
-            try:
-                run.polls.refresh()
-            except EtcdtuiError:
-                # The guards poll again, and report the error.
-                return recording.result()
-
-        run.polls.hand_on()
-        return recording.result()
+    def _begin_baseline(self, tasks: Tasks) -> Callable[[], ClosingCheck | None]:
+        """Return a call for what works before the plan. A stable remote cluster is read beside the locks."""
+        context = self._run.context
+        if only_reads(self._run.plan.steps):
+            return lambda: None
+        record = partial(ClosingCheck, context)
+        return tasks.submit("service", record).result if can_share(context, context.state()) else record
 
     def _end_plan(self, *, is_done: bool) -> None:
         """Let the provider revert its temporary changes. A failure does not change the plan's outcome."""
@@ -242,12 +231,12 @@ class _Steps:
             self._run.log.write(Phase.REFUSED, result=text)
             raise PlanStopped(Outcome.REFUSED, text, overridable=True)
 
-    def _begin(self, step: Step) -> None:
+    def _begin(self, step: Step, last_poll: ClusterState | None) -> None:
         run = self._run
         run.log.is_optional = run.owes_start(run.index)
         self._check_cancel(step)
         with run.logged("guards"):
-            self._gate.require(step)
+            self._gate.require(step, last_poll)
         self._check_cancel(step)
 
         if self._closing_check is not None and run.index == 0:
@@ -265,10 +254,10 @@ class _Steps:
             run.log.write(Phase.CANCELLED, run.index, result=text)
             raise PlanStopped(Outcome.CANCELLED, text)
 
-    def _step(self, step: Step) -> None:
+    def _step(self, step: Step, last_poll: ClusterState | None) -> None:
         run = self._run
         if not self._execution.has_run_ahead():
-            self._begin(step)
+            self._begin(step, last_poll)
 
         before = run.state
         try:
@@ -289,7 +278,6 @@ class _Steps:
 
         run.report(StepPhase.DONE, text)
         self._done.append(DoneStep(result, text))
-        run.polls.end_step()
 
     def _close(self, last: Step, result: StepResult) -> None:
         """Run the closing check and the hook that follows the last step."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from enum import Enum, auto
-from typing import TYPE_CHECKING, NamedTuple, Protocol
+from typing import TYPE_CHECKING, Concatenate, NamedTuple, Protocol
 
 from etcdtui.config.profiles import TlsPaths
 from etcdtui.etcd.access import Credentials
@@ -233,8 +233,8 @@ class Inspector(NamedTuple):
     pods: Callable[[], Mapping[str, Pod]] | None = None
     """Kubernetes' own account of all pods, by node. Raises ProviderError."""
     find_leftovers: FindLeftovers | None = None
-    survey: Callable[[str, Section], NodeSurvey | None] | None = None
-    """Several of these reads in one round trip; see `take_surveys`."""
+    survey: Callable[Concatenate[str, Section, ...], NodeSurvey | None] | None = None
+    """Several of these reads in one round trip; see `take_surveys`. Only the provider passes keywords."""
     unlocked_nodes: Callable[[], frozenset[str]] = frozenset
     """The nodes on which more can be read since sudo has accepted a password. Never prompts."""
 

@@ -38,6 +38,7 @@ lazy from etcdtui.providers.offline.sole_member import SoleMember
 lazy from etcdtui.providers.offline.wal_dir import is_separate
 lazy from etcdtui.providers.settings.node_config import NodeConfig
 lazy from etcdtui.providers.setup.host_setup import HostSetup
+lazy from etcdtui.providers.ssh.connection.commands.batch import Send
 lazy from etcdtui.providers.ssh.connection.commands.sessions import NoSession
 lazy from etcdtui.providers.ssh.connection.commands.sudo import Root
 lazy from etcdtui.providers.ssh.host.data.scratch_etcd import on_host
@@ -189,8 +190,10 @@ class SshReading(_Part):
     def dependents(self, node: str) -> tuple[Dependent, ...]:
         return self._control_plane(node).dependents()
 
-    def survey(self, node: str, sections: Section) -> NodeSurvey | None:
-        return survey(self._host(node), sections, self._client_urls())
+    def survey(
+        self, node: str, sections: Section, *, send: Send | None = None, expects_exit: bool = False
+    ) -> NodeSurvey | None:
+        return survey(self._host(node), sections, self._client_urls(), send=send, expects_exit=expects_exit)
 
     def api_client(self, node: str) -> ApiClient | None:
         return self._control_plane(node).api_client()

@@ -25,6 +25,7 @@ from tests.labs.hosts.clusters import ASIDE, LOG_FILE, MANIFEST_FILE, MIXED, OLD
 from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.machines import Machine
 from tests.labs.hosts.opened import Answers, Seen, opened
+from tests.support.chains import commands_in
 from tests.support.pki import make_pki
 from tests.support.releases import BUILT, DEBIAN
 from tests.support.timeouts import scaled_timeout
@@ -134,7 +135,7 @@ def test_stop_and_start_send_the_commands_that_were_planned_before_the_stop(
     sent, run = [], Shell.run
 
     def record(shell, argv, **options):
-        sent.append(shlex.join(argv))
+        sent.extend(map(shlex.join, commands_in(argv)))
         return run(shell, argv, **options)
 
     monkeypatch.setattr(Shell, "run", record)

@@ -16,6 +16,7 @@ from etcdtui.providers.offline.archive import MOVE
 from etcdtui.providers.ssh.connection.commands.shell import Shell
 from tests.labs.hosts.clusters import LabCluster
 from tests.labs.hosts.opened import opened
+from tests.support.chains import commands_in
 
 pytestmark = pytest.mark.timeout(600)
 CHANGES = re.compile(r'systemctl (\S+ )*(start|stop|kill|disable) |snapshot restore (?!--help)|move "\$')
@@ -27,7 +28,7 @@ def test_reviewed_commands_reach_the_hosts_and_no_others_change_them(hosts, tmp_
     sent, running, run = defaultdict(list), [None], Shell.run
 
     def record(shell, argv, **options):
-        sent[running[0]].append((shell.name, shlex.join(argv)))
+        sent[running[0]] += ((shell.name, shlex.join(words)) for words in commands_in(argv))
         return run(shell, argv, **options)
 
     def follow(progress):

@@ -1,35 +1,45 @@
 """The runner's behavior when an event occurs at an exact point in a plan. Uses a fake cluster and clock."""
 
-import itertools
 import re
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+import time
+from collections.abc import Callable
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 import pytest
 
-from etcdtui.errors import AuditError, DeadlineExceeded, NodeError, OutcomeUnknown, PlanStale, StoreError
+from etcdtui.errors import (
+    AuditError,
+    DeadlineExceeded,
+    FactsChanged,
+    NodeError,
+    OutcomeUnknown,
+    PlanStale,
+    StoreError,
+)
 from etcdtui.model.cluster import RunState
 from etcdtui.model.location import Location
 from etcdtui.model.notes import StepResult, Topic, effect, task
 from etcdtui.ops.arguments.access import DisableAuth, EnableAuth
 from etcdtui.ops.arguments.base import UnknownStep
 from etcdtui.ops.arguments.cluster import RepeatClosingCheck
-from etcdtui.ops.arguments.nodes import NodeRunState
-from etcdtui.ops.engine.plan import Outcome, Result, Step
+from etcdtui.ops.arguments.nodes import NodeRunState, StopNode
+from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.answers import Refusal
+from etcdtui.ops.engine.plan import Outcome, Plan, Result, Step
+from etcdtui.ops.engine.preconditions import Facts, Precondition, Repeat, RunningChecks
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.records.store import PlanStore, StepStatus
-from etcdtui.ops.engine.runner import one_plan_per_cluster
+from etcdtui.ops.engine.runner import Runner, one_plan_per_cluster
 from etcdtui.ops.engine.running import verification
 from etcdtui.ops.engine.running.progress import Progress, StepPhase
 from etcdtui.ops.engine.safety import runner_checks
 from etcdtui.ops.engine.verifications import VERIFICATIONS, CheckResult
-from etcdtui.providers.moment import one_moment, read_once
+from etcdtui.ops.preconditions import PRECONDITIONS
 from etcdtui.providers.operation import Operation
 from tests.ops.engine.timing import START, STOP, WAIT, Cancel, Owned, planned
-from tests.ops.reviews import run
+from tests.ops.reviews import facts_of, run
 from tests.ops.scripted import Clock, Cluster, clock, cluster
 from tests.ops.stored_args import check_args, step_args
 
@@ -150,62 +160,41 @@ def test_restart_scenario(cluster: Cluster, clock: Clock, tmp_path: Path, what: 
 
 
 @pytest.mark.parametrize(
-    ("is_remote", "poll_time", "pause", "counts_voters", "polls"),
-    [
-        (True, 0.2, 0, False, 2),
-        (True, 0.2, 0, True, 3),
-        (False, 0.2, 0, False, 3),
-        (True, 0.2, 0.1, False, 3),
-        (True, 0.6, 0, False, 3),
-    ],
-    ids=["shared", "a voter is taken away", "local cluster", "pause between the steps", "slow poll"],
+    ("is_remote", "has_verification", "counts_voters", "polls"),
+    [(True, True, False, 0), (True, True, True, 1), (True, False, False, 1), (False, True, False, 1)],
+    ids=["shared", "a voter is taken away", "no verification", "local cluster"],
 )
-def test_guards_share_only_a_new_poll_with_the_verification(
-    cluster, monkeypatch, is_remote, poll_time, pause, counts_voters, polls
+def test_guards_take_over_only_the_poll_of_a_verification(
+    cluster, monkeypatch, is_remote, has_verification, counts_voters, polls
 ):
-    """The cluster is polled before and after a check. A third poll may come before the next step."""
     monkeypatch.setattr(type(cluster.observer), "is_remote", is_remote, raising=False)
-    check = Step.of(RepeatClosingCheck(()), "check", "", verify=NodeRunState("n2", states=("running",)))
+    running = NodeRunState("n2", states=("running",)) if has_verification else None
+    check = Step.of(RepeatClosingCheck(()), "check", "", verify=running)
     plan = planned(cluster)
     stop, start = plan.steps
     plan = replace(plan, steps=(check, stop if counts_voters else replace(stop, guards=()), start))
-    cluster.on("fresh", lambda: cluster.wait(poll_time), 2)
-    counts = []
+    counts = {}
 
     def watch(report: Progress) -> None:
-        if report.phase is StepPhase.DONE and not counts:
-            cluster.wait(pause)
-        if report.phase is StepPhase.RUN and report.step_index == 1:
-            counts.append(cluster.count("fresh"))
+        counts.setdefault((report.step_index, report.phase), cluster.count("fresh"))
 
     assert run(plan, cluster, progress=watch).outcome is DONE
-    assert counts[0] == polls
+    assert counts[1, StepPhase.RUN] - counts[0, StepPhase.DONE] == polls
 
 
-@pytest.mark.parametrize(
-    ("is_remote", "pause", "polls"),
-    [(True, 0, 1), (True, 0.6, 2), (False, 0, 2)],
-    ids=["shared", "old poll", "local cluster"],
-)
-def test_wait_begins_with_the_poll_of_its_guards_only_if_that_is_new(
-    cluster, monkeypatch, is_remote, pause, polls
-):
+@pytest.mark.parametrize(("is_remote", "polls"), [(True, 1), (False, 2)], ids=["shared", "local cluster"])
+def test_wait_begins_with_the_poll_of_its_guards(cluster, monkeypatch, is_remote, polls):
     monkeypatch.setattr(type(cluster.observer), "is_remote", is_remote, raising=False)
     wait = replace(WAIT, verify=NodeRunState("n2", states=("running",)))
-    plan = replace(planned(cluster), steps=(wait,))
 
-    def watch(report: Progress) -> None:
-        if report.phase is StepPhase.RUN:
-            cluster.wait(pause)
-
-    assert run(plan, cluster, progress=watch).outcome is DONE
+    assert run(replace(planned(cluster), steps=(wait,)), cluster).outcome is DONE
     assert cluster.count("fresh") == polls
 
 
 @pytest.mark.parametrize(
     ("is_remote", "woken_after", "age"),
-    [(True, 0.05, 0.05), (True, 0.4, 0.25), (True, 0.5, 0), (False, 0.05, 0)],
-    ids=["change", "late change", "no change", "local cluster"],
+    [(True, 0.05, 0.05), (True, 0.5, 0), (False, 0.05, 0)],
+    ids=["change", "no change", "local cluster"],
 )
 def test_verification_judges_the_poll_that_ends_its_pause(cluster, monkeypatch, is_remote, woken_after, age):
     monkeypatch.setattr(type(cluster.observer), "is_remote", is_remote, raising=False)
@@ -238,21 +227,58 @@ def polls_until_run(cluster: Cluster, index: int) -> int:
     return counts[0]
 
 
-@pytest.mark.parametrize(("poll_time", "polls"), [(0.2, 1), (0.6, 2)], ids=["shared", "slow poll"])
-def test_first_guards_use_the_poll_beside_the_test_write_only_if_it_is_new(
-    cluster, monkeypatch, poll_time, polls
-):
+def run_with_check(cluster: Cluster, plan: Plan, check: Callable[[Facts], Any], **setup: Any) -> Result:
+    """Run a plan with the live preconditions, and one that reads the node of a stop."""
+    table = [entry for entry in PRECONDITIONS if entry.is_live]
+    table.append(Precondition("test", (StopNode,), check, Repeat.BEFORE_STEP, **setup))
+    checks = RunningChecks(table, lambda now, state: facts_of(now, Request(state, cluster)), time.monotonic())
+    return Runner(cluster, checks).run(plan)
+
+
+def test_stop_needs_one_poll(cluster):
+    assert polls_until_run(cluster, 0) == 1
+
+
+@pytest.mark.parametrize("before", [(), (WAIT,)], ids=["first step", "later step"])
+def test_voter_that_fails_while_the_nodes_are_read_prevents_a_stop(cluster, monkeypatch, before):
     monkeypatch.setattr(type(cluster.observer), "is_remote", True, raising=False)
-    cluster.on("fresh", lambda: cluster.wait(poll_time))
+    plan = planned(cluster, "stop-node")
 
-    assert polls_until_run(cluster, 0) == polls
+    def check(facts):
+        if facts.index == len(before):
+            cluster.crash(3)
+        return []
+
+    result = run_with_check(cluster, replace(plan, steps=(*before, *plan.steps)), check)
+    assert "would leave 1 of 3 voters" in result.message and cluster.sent == []
 
 
-def test_first_guards_poll_again_if_the_poll_beside_the_test_write_fails(cluster, monkeypatch):
-    monkeypatch.setattr(type(cluster.observer), "is_remote", True, raising=False)
-    cluster.fail("fresh", NodeError("no route"))
+def test_nodes_are_checked_again_if_the_poll_under_the_lock_differs(cluster):
+    plan = planned(cluster, "stop-node")
+    cluster.world.leader = 2
 
-    assert polls_until_run(cluster, 0) == 2
+    def check(facts):
+        return [Refusal("it leads")] if facts.state.leader_id == 2 else []
+
+    assert (run_with_check(cluster, plan, check).message, cluster.sent) == ("it leads", [])
+
+
+@pytest.mark.parametrize(
+    ("changes", "is_harmful", "outcome", "asked"),
+    [(0, False, DONE, 0), (1, False, DONE, 1), (1, True, REFUSED, 1), (4, False, REFUSED, 3)],
+    ids=["no change", "harmless change", "harmful change", "endless changes"],
+)
+def test_step_that_finds_its_node_changed_is_checked_again(cluster, changes, is_harmful, outcome, asked):
+    plan = planned(cluster, "stop-node")
+    cluster.fail("node.stop", FactsChanged("n2 has changed"), times=changes)
+    calls = []
+
+    def check(facts):
+        calls.append(facts)
+        return [Refusal("its data is gone")] if is_harmful else []
+
+    result = run_with_check(cluster, plan, check, is_slow=lambda _: True)
+    assert (result.outcome, len(calls), cluster.sent) == (outcome, asked, [STOP] if outcome is DONE else [])
 
 
 @pytest.mark.parametrize(("run_state", "polls"), [(RunState.STOPPED, 2), (RunState.FAILED, 3)])
@@ -263,29 +289,6 @@ def test_poll_with_a_silent_voter_is_shared_only_if_its_node_is_stopped(
     cluster.on("node.stop done", lambda: cluster.crash(2, run_state))
 
     assert polls_until_run(cluster, 1) == polls
-
-
-@pytest.mark.parametrize(("poll_time", "reading"), [(0.2, 1), (0.6, 2)], ids=["shared", "slow poll"])
-def test_first_step_uses_an_early_read_only_if_its_poll_is_new(cluster, monkeypatch, poll_time, reading):
-    """The verification never gets a read from before the step."""
-    monkeypatch.setattr(type(cluster.observer), "is_remote", True, raising=False)
-    numbers = itertools.count(1)
-    readings = []
-
-    def read() -> None:
-        readings.append(read_once("data", lambda: next(numbers)))
-
-    @contextmanager
-    def moment() -> Iterator[None]:
-        with one_moment():
-            read()
-            yield
-
-    cluster.on("fresh", lambda: cluster.wait(poll_time)).on("node.stop", read)
-    cluster.on("node.stop done", lambda: cluster.on("fresh", read))
-
-    assert run(planned(cluster), cluster, read_ahead=moment).outcome is DONE
-    assert readings == [1, reading, reading + 1]
 
 
 def test_audit_log_records_each_step_with_its_duration(cluster: Cluster) -> None:

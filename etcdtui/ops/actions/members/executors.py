@@ -37,7 +37,7 @@ from etcdtui.ops.arguments.members import (
     UpdatePeerUrls,
 )
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, Done, executor, report_member
-from etcdtui.ops.engine.recent_poll import recent_state
+from etcdtui.ops.engine.running.polls import checked_state
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.polling import wait_until
 from etcdtui.providers.capabilities import on_hosts, provisioning_of
@@ -67,7 +67,8 @@ Kubernetes DNS can return a pod's old address for 30 s. etcd counts a new connec
 
 @executor(AddMember)
 def _add(args: AddMember, context: Context) -> str:
-    state = _stable_state(MembershipChange(**args.ref, change="add", learner=args.learner), context)
+    change = MembershipChange(**args.ref, change="add", learner=args.learner)
+    state = _stable_state(change, checked_state(context), context)
     before = {member.id for member in state.members}
     if args.member is not None and args.member not in before:
         raise Refused(
@@ -104,7 +105,7 @@ def _add(args: AddMember, context: Context) -> str:
 
 @executor(PromoteMember)
 def _promote(args: PromoteMember, context: Context) -> str:
-    state = recent_state(context)
+    state = checked_state(context)
     member = find(args, state.members)
     name = member_name_in(args, state)
     if member is None:
@@ -143,7 +144,7 @@ def _remove(args: RemoveMember, context: Context) -> StepResult:
 
 def _remove_member(args: RemoveMember, context: Context) -> StepResult:
     change = QuorumAfterChange(**args.ref, change="remove")
-    state = _stable_state(change, context)
+    state = _stable_state(change, context.fresh() if args.halt else checked_state(context), context)
     member = find(args, state.members)
     name = member_name_in(args, state)
     if member is None:
@@ -221,13 +222,12 @@ def _update(args: UpdatePeerUrls, context: Context) -> str:
     return f"{name} has the peer URLs {urls}"
 
 
-def _stable_state(args: MembershipChange, context: Context) -> ClusterState:
+def _stable_state(args: MembershipChange, state: ClusterState, context: Context) -> ClusterState:
     """Wait until all members have been connected for 5 s, as etcd requires, and return the cluster state.
 
     On timeout, the latest state is returned anyway.
     """
     deadline = time.monotonic() + MIN_CONNECTED + 2
-    state = recent_state(context)
     while (wait := min(predict(args, state).wait, deadline - time.monotonic())) > 0:
         time.sleep(max(wait, POLL_INTERVAL))
         state = context.fresh()
@@ -376,7 +376,7 @@ def _poll_member_lists(args: OfMember, state: ClusterState, context: Context) ->
 
 @executor(PrepareNode)
 def _prepare(args: PrepareNode, context: Context) -> Operation:
-    state = recent_state(context)
+    state = checked_state(context)
     new_node = NewNode(args.node, args.peer_url, args.client_url, args.member_name)
     if (member := member_by_urls(state.members, [new_node.peer_url])) is None:
         raise Refused(

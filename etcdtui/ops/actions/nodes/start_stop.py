@@ -256,7 +256,9 @@ def plan_restart_node(request: Request) -> Plan:
         steps = [restart_step(provider, row, node, (quorum,))]
     else:
         guards = (NodeRunning(node.name), quorum)
-        steps = [stop_step(provider, row, node, guards), start_step(provider, row, node, guard=False)]
+        # `check_comeback` has the same answer from the survey.
+        start = start_step(provider, row, node, guard=False, check=False)
+        steps = [stop_step(provider, row, node, guards), start]
         consequences.append(routine(f"if the start fails, {name} stays stopped"))
     return make_plan(
         request,
@@ -346,7 +348,7 @@ def plan_kill_node(request: Request) -> Plan:
         ),
         verify=MemberDown(node.name, member_of(row), node.pid, node.run),
         verify_timeout=provider.timeouts.kill,
-        undo=start_step(provider, row, node, is_undo=True) if can_start(provider) else None,
+        undo=start_step(provider, row, node, check=False) if can_start(provider) else None,
     )
     consequences: Notes = (
         *_kill_risks(request.state, row, node),

@@ -1,6 +1,6 @@
 """Runs the executor of a step, with the steps that may run beside it, and across a lost connection."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import Future
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -8,6 +8,7 @@ from functools import partial
 from etcdtui.errors import (
     EtcdError,
     EtcdtuiError,
+    FactsChanged,
     GuardRefused,
     OutcomeUnknown,
     PlanStale,
@@ -35,16 +36,19 @@ from etcdtui.ops.engine.plan import (
     bind_member,
 )
 from etcdtui.ops.engine.records.audit import Phase
+from etcdtui.ops.engine.running.comparing import Comparisons
 from etcdtui.ops.engine.running.gate import Gate
 from etcdtui.ops.engine.running.progress import StepPhase
 from etcdtui.ops.engine.running.run import PlanStopped, Run
 from etcdtui.ops.engine.safety.starts import require_reviewed_start
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import has_hosts, has_pods
-from etcdtui.providers.moment import end_moment
 from etcdtui.providers.operation import Operation, StartMethod, observed_by
 from etcdtui.providers.timeouts import extended_timeouts
 from etcdtui.tasks import Tasks, parallel
+
+MAX_RECHECKS = 3
+"""A step fails if its node has changed again after this many further checks."""
 
 
 @dataclass
@@ -81,6 +85,7 @@ class Execution:
         self._run = run
         self._gate = gate
         self._executors = executors
+        self._comparisons = Comparisons(run, gate.preconditions.surveys)
         self._commands: dict[int, StepCommands] = {}
         """By the index of their step."""
         self._ahead: dict[int, Future[StepResult]] = {}
@@ -112,8 +117,6 @@ class Execution:
                 run.update_step(run.step.with_fields(**result.args))
         except EtcdtuiError as error:
             raise self._stopped_by(error, step) from error
-        finally:
-            end_moment()
         return result
 
     def _register(self, peer_urls: Sequence[str], member: int) -> None:
@@ -123,7 +126,7 @@ class Execution:
     def _run_across_losses(self, step: Step) -> StepResult:
         """Run the current step. If it fails and the connection was lost, wait for that, and finish it."""
         run = self._run
-        attempt = self._run_with_companions
+        attempt = partial(self._run_on_checked_facts, step, self._run_with_companions)
         losses = self._losses_before
         for _ in range(MAX_LOSSES):
             try:
@@ -138,10 +141,28 @@ class Execution:
             attempt = partial(self._finish_interrupted, step)
         return attempt()
 
+    def _run_on_checked_facts(self, step: Step, attempt: Callable[[], StepResult]) -> StepResult:
+        """Run the current step. If it finds its node changed, it has done nothing, and is checked again."""
+        run = self._run
+        for _ in range(MAX_RECHECKS):
+            try:
+                return attempt()
+            except FactsChanged as change:
+                text = f"{sanitize(change.message)}, so its checks are repeated"
+
+            run.report(StepPhase.GUARD, text, is_notice=True)
+            self._comparisons.renew(step)
+            self._gate.preconditions.forget()
+            self._gate.require(step, can_cancel=False)
+            run.log.write(Phase.BEGIN, run.index, result=text, before=run.state, commands=step.commands)
+            run.report(StepPhase.RUN, step.call, is_routine=True)
+            attempt = partial(self._run_executor, run.index)
+        return attempt()
+
     def _finish_interrupted(self, step: Step) -> StepResult:
         """Repeat a step unless it has taken effect. As in a resume, its executor checks before it acts."""
         run = self._run
-        run.polls.refresh(settled=True)
+        run.poll(settled=True)
         if has_taken_effect(step, run.state):
             return StepResult("it took effect although the connection was lost")
 
@@ -150,14 +171,13 @@ class Execution:
         run.update_step(step)
         try:
             self._gate.require(step, can_cancel=False)
-        except (PlanStopped, PlanStale) as refusal:
+            run.log.write(Phase.BEGIN, run.index, before=run.state, commands=step.commands)
+            run.report(StepPhase.RUN, step.call, is_routine=True)
+            return self._run_on_checked_facts(step, partial(self._run_executor, run.index))
+        except (PlanStopped, PlanStale, FactsChanged) as refusal:
             # A refusal of the first step would claim that nothing was changed.
             cause = refusal.cause if isinstance(refusal, PlanStopped) else refusal.message
             raise PlanStopped(Outcome.FAILED, f"after a lost connection: {cause}") from None
-
-        run.log.write(Phase.BEGIN, run.index, before=run.state, commands=step.commands)
-        run.report(StepPhase.RUN, step.call, is_routine=True)
-        return self._run_executor(run.index)
 
     def _run_with_companions(self) -> StepResult:
         """Run the current step and its `companions`. Even after a failure, wait until all have ended."""
@@ -183,7 +203,7 @@ class Execution:
             return self._run_executor(index)
 
     def _run_executor(self, index: int) -> StepResult:
-        with observed_by(self.commands_of(index)):
+        with observed_by(self.commands_of(index)), self._comparisons.around(index):
             return execute(self._run.plan.steps[index], self._run.context, self._executors)
 
     def end_steps_ahead(self) -> None:
@@ -203,7 +223,8 @@ class Execution:
         text = sanitize(str(error))
         if isinstance(error, StepCancelled):
             return PlanStopped(Outcome.CANCELLED, f"{step.title}: cancelled with {text}")
-        is_refusal = isinstance(error, PlanStale) or (isinstance(error, GuardRefused) and only_reads([step]))
+        is_refusal = isinstance(error, (PlanStale, FactsChanged))
+        is_refusal |= isinstance(error, GuardRefused) and only_reads([step])
         if is_refusal and not self._run.index:
             # Nothing was changed, so there is nothing to resume.
             return PlanStopped(Outcome.REFUSED, text)
@@ -219,7 +240,7 @@ class Execution:
     def _state_of(self, step: Step) -> str:
         """Return a suffix for a failure message that gives the current state of the step's node."""
         try:
-            self._run.polls.refresh()
+            self._run.poll()
         except EtcdtuiError:
             return "; its current state could not be read"
         node = self._run.state.node(step.node)

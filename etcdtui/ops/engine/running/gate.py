@@ -10,6 +10,9 @@ from etcdtui.errors import (
 )
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note
+from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.arguments.members import RemoveMember
+from etcdtui.ops.arguments.nodes import KillNode, RestartNode, StartNode, StopNode
 from etcdtui.ops.engine.answers import Lift, Refusal
 from etcdtui.ops.engine.consent import Consent, waivable
 from etcdtui.ops.engine.link import MAX_LOSSES
@@ -18,9 +21,9 @@ from etcdtui.ops.engine.plan import (
     Step,
     Waiver,
 )
-from etcdtui.ops.engine.preconditions import RunningChecks
-from etcdtui.ops.engine.recent_poll import MAX_POLL_AGE, takes_voter_away
+from etcdtui.ops.engine.preconditions import Evaluation, RunningChecks
 from etcdtui.ops.engine.records.audit import Phase
+from etcdtui.ops.engine.running.polls import can_share, outline
 from etcdtui.ops.engine.running.progress import StepPhase
 from etcdtui.ops.engine.running.run import PlanStopped, Run
 from etcdtui.ops.engine.safety.identity import changed_membership
@@ -28,7 +31,6 @@ from etcdtui.ops.engine.safety.runner_checks import RUNNER_CHECKS, check_own_dat
 from etcdtui.ops.engine.safety.transition import is_in_transition
 from etcdtui.ops.engine.waiting import CHECK_INTERVAL
 from etcdtui.providers.capabilities import has_member_scripts
-from etcdtui.providers.moment import end_moment
 
 _LOG = logger("plans")
 GUARD_WAIT = 8.0
@@ -37,6 +39,7 @@ GUARD_WAIT_MIDWAY = 30.0
 """Like `GUARD_WAIT`, for later steps. It is longer because a slow plan is better than a half-done one."""
 
 CheckData = Callable[[ClusterState], ClusterState]
+_ONLY_PROCESSES = (StartNode, StopNode, RestartNode, KillNode)
 
 
 class Gate:
@@ -46,19 +49,24 @@ class Gate:
         self, run: Run, preconditions: RunningChecks, consent: Consent, check_data: CheckData | None
     ) -> None:
         self._run = run
-        self._preconditions = preconditions
+        self.preconditions = preconditions
         self.consent = consent
         self._check_data = check_data
         self.waived: list[Waiver] = []
         self.waivable: tuple[str, ...] = ()
         """After a refusal: the checks that the operator would have to waive."""
 
-    def require(self, step: Step, *, can_cancel: bool = True) -> None:
-        """Ask the preconditions until they pass, the retry time runs out, or the operator overrides them."""
+    def require(self, step: Step, given: ClusterState | None = None, *, can_cancel: bool = True) -> None:
+        """Ask the preconditions until they pass, the retry time runs out, or the operator overrides them.
+
+        Args:
+            given: the last poll before this phase, if the plan has changed nothing since.
+        """
         run = self._run
         run.report(StepPhase.GUARD, "reading the cluster", is_routine=True)
         deadline = run.link.clock() + (GUARD_WAIT_MIDWAY if run.index else GUARD_WAIT)
-        while refused := self._refused_while_connected(step):
+        while refused := self._refused_while_connected(step, given):
+            given = None
             is_decided = all(v.loses_data or self.consent.covers(v) for v in refused)
             can_retry = not is_decided and is_in_transition(run.state)
             if not can_retry or run.link.clock() >= deadline:
@@ -74,12 +82,12 @@ class Gate:
         objections = list(check_own_data(self._run.before_step(index)))
         return not objections and not self._ask_live(index)
 
-    def _refused_while_connected(self, step: Step) -> list[Refusal]:
+    def _refused_while_connected(self, step: Step, given: ClusterState | None) -> list[Refusal]:
         """Like `_refused`, but asks again if it has asked without a connection."""
         run = self._run
-        for _ in range(MAX_LOSSES):
+        for attempt in range(MAX_LOSSES):
             try:
-                refused = self._refused(step)
+                refused = self._refused(step, None if attempt else given)
             except PlanStopped as stopped:
                 if stopped.final or not run.wait_for_link(step):
                     raise
@@ -88,22 +96,34 @@ class Gate:
             is_in_doubt = bool(refused) or run.link.is_in_doubt(step, run.state)
             if not (is_in_doubt and run.wait_for_link(step)):
                 return refused
-        return self._refused(step)
+        return self._refused(step, None)
 
-    def _refused(self, step: Step) -> list[Refusal]:
+    def _refused(self, step: Step, given: ClusterState | None) -> list[Refusal]:
         """Return the refusals on a fresh state. Raises if the plan cannot continue at all."""
         run = self._run
-        if not run.polls.take_handed():
+        if given is not None and run.index == 0 and self._only_starts_and_stops():
+            # That poll began before the locks were held. The answers for it count if the next one agrees.
+            run.state = given
+            evaluation = self._ask_nodes(step)
             self._poll(step)
-        self._require_own_cluster(step)
-        unmet = self._ask_nodes(step)
+            if outline(run.state) == outline(given):
+                return [*self._ask_live(0), *evaluation.refusals]
+        elif given is None or run.index == 0 or not can_share(run.context, given):
+            self._poll(step)
 
+        evaluation = self._ask_nodes(step)
         if self._check_data and (run.index == 0 or run.plan.restarts_with_data(step)):
-            run.polls.state = self._check_data(run.state)
+            # It ends with a poll.
+            run.state = self._check_data(run.state)
+        elif evaluation.may_have_read or _takes_voter_away(step):
+            self._poll(step)
+        return [*self._ask_live(run.index), *evaluation.refusals]
 
-        if takes_voter_away(step) and not run.polls.was_last_read:
-            self._poll(step, ends_moment=False)
-        return [*self._ask_live(run.index), *unmet]
+    def _only_starts_and_stops(self) -> bool:
+        """Return whether the `outline` of a poll has all that the plan's checks of the nodes rely on."""
+        plan = self._run.plan
+        is_plain = self._check_data is None and not plan.mode.continues
+        return is_plain and all(isinstance(step.args, _ONLY_PROCESSES) for step in plan.steps)
 
     def _require_own_cluster(self, step: Step) -> None:
         """Stop the plan if one of the `RUNNER_CHECKS` refuses."""
@@ -120,28 +140,23 @@ class Gate:
             run.log.write(Phase.REFUSED, run.index, result=stale.message)
             raise
 
-    def _poll(self, step: Step, *, ends_moment: bool = True) -> None:
-        if ends_moment:
-            # If the last poll is too old, so are the reads that began with it.
-            end_moment()
+    def _poll(self, step: Step) -> None:
         try:
-            self._run.polls.refresh(settled=True)
+            self._run.poll(settled=True)
         except EtcdtuiError as error:
             self._refuse(step, f"the cluster could not be read: {error}")
 
-    def _ask_nodes(self, step: Step) -> tuple[Refusal, ...]:
-        """Return the refusals of the preconditions that read the nodes. If that takes long, poll again."""
+    def _ask_nodes(self, step: Step) -> Evaluation:
+        """Ask all checks that may read something."""
         run = self._run
-        began = time.monotonic()
-        evaluation = self._preconditions.ask_nodes(run.plan, run.index, run.state)
+        self._require_own_cluster(step)
+        evaluation = self.preconditions.ask_nodes(run.plan, run.index, run.state)
         run.notes += (note for note in evaluation.notes if note not in run.notes)
-        if time.monotonic() - began > MAX_POLL_AGE:
-            self._poll(step)
-        return evaluation.refusals
+        return evaluation
 
     def _ask_live(self, index: int) -> tuple[Refusal, ...]:
         """Return the refusals of the preconditions that read only the polled state."""
-        evaluation = self._preconditions.ask_live(self._run.plan, index, self._run.state)
+        evaluation = self.preconditions.ask_live(self._run.plan, index, self._run.state)
         for answer in evaluation.answers:
             _LOG.debug("%s guard %s: %s", self._run.plan.id, answer.check, "ok" if answer.ok else "refused")
         return evaluation.refusals
@@ -216,3 +231,9 @@ class Gate:
             raise PlanStopped(Outcome.REFUSED, reason, overridable=overridable, loses_data=loses_data)
         text = f"stopped before step {run.index + 1} of {len(run.plan.steps)} ({step.title}): {reason}"
         raise PlanStopped(Outcome.FAILED, text, final=final)
+
+
+def _takes_voter_away(step: Step) -> bool:
+    """Return whether a step relies on the other voters, so that their poll must be its last read."""
+    relies_on_others = any(guard.has(Trait.NEEDS_OTHER_VOTERS) for guard in step.guards)
+    return relies_on_others or isinstance(step.args, RemoveMember)

@@ -1,63 +1,46 @@
-"""The cluster state that a running plan decides on, and its age."""
+"""The polls that a running plan decides on. The order of its phases selects them, and no clock does."""
 
 import time
 from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState, State
-from etcdtui.ops.engine.executors import (
-    Context,
-)
-from etcdtui.ops.engine.recent_poll import is_reusable
-
-MAX_STEP_GAP = 0.05
-"""Preconditions reuse the poll that has ended the last phase only if they follow it within these seconds."""
+from etcdtui.ops.engine.executors import Context
 
 
-class Polls:
-    """Polls the cluster for one plan, and knows when the last poll is as good as a new one."""
+def poll(context: Context, *, settled: bool = False, not_before: float | None = None) -> ClusterState:
+    """Return a fresh state. Members without a poll since this call, or `not_before`, are unknown."""
+    since = time.monotonic() if not_before is None else not_before
+    state = context.settled(fresh=True) if settled else context.fresh(not_before=since)
+    rows = tuple(_unknown_if_older(row, since) for row in state.rows)
+    return _without_old_stops(replace(state, rows=rows))
 
-    def __init__(self, context: Context) -> None:
-        self._context = context
-        self.state = context.state()
-        self._requested_at = 0.0
-        self._answered_at: float | None = None
-        """None if the last poll belongs to an earlier step."""
-        self._handed_on_at: float | None = None
-        """When `state` was left for the next preconditions; None once they have run."""
 
-    def refresh(self, *, settled: bool = False, not_before: float | None = None) -> None:
-        """Get a fresh state. Members without a poll since this call, or `not_before`, are unknown."""
-        self._requested_at = time.monotonic() if not_before is None else not_before
-        if settled:
-            state = self._context.settled(fresh=True)
-        else:
-            state = self._context.fresh(not_before=self._requested_at)
-        self._answered_at = time.monotonic()
+def can_share(context: Context, state: ClusterState) -> bool:
+    """Return whether a remote poll can serve the next phase too: each voter responds or is stopped."""
+    if not context.provider.observer.is_remote or state.pending or state.timed_out or state.provider_error:
+        return False
+    if not state.members_known or (state.members_error and state.answers):
+        return False
 
-        rows = tuple(_unknown_if_older(row, self._requested_at) for row in state.rows)
-        self.state = _without_old_stops(replace(state, rows=rows))
+    silent = [row.node for row in state.voters if not row.reading.answered]
+    return all(node is not None and node.run_state is RunState.STOPPED for node in silent)
 
-    @property
-    def is_reusable(self) -> bool:
-        return is_reusable(self._context, self.state, self._requested_at)
 
-    @property
-    def was_last_read(self) -> bool:
-        """Whether the current step has polled, and has had no time to read anything else since."""
-        return self._answered_at is not None and time.monotonic() - self._answered_at <= MAX_STEP_GAP
+def checked_state(context: Context) -> ClusterState:
+    """Return the state at the start of an executor, which directly follows the poll of its gate."""
+    state = context.state()
+    return state if can_share(context, state) else context.fresh()
 
-    def end_step(self) -> None:
-        self._answered_at = None
 
-    def hand_on(self) -> None:
-        """Offer the last poll to the preconditions that follow at once."""
-        self._handed_on_at = time.monotonic()
-
-    def take_handed(self) -> bool:
-        """Return whether the poll that has just ended is as good as a new one, only once."""
-        handed_on_at, self._handed_on_at = self._handed_on_at, None
-        has_just_ended = handed_on_at is not None and time.monotonic() - handed_on_at < MAX_STEP_GAP
-        return has_just_ended and self.is_reusable
+def outline(state: ClusterState) -> object:
+    """Return all that the checks of a start or a stop rely on, without the figures that a write changes."""
+    answers = [
+        (row.key, status.cluster_id, status.raft_term, status.version) for row, status in state.answering
+    ]
+    rows = [(row.key, row.state) for row in state.rows]
+    nodes = [(node.name, node.run_state, node.pid, node.run, node.data_dir) for node in state.nodes]
+    errors = state.members_error, state.provider_error, state.pending, state.timed_out
+    return answers, rows, nodes, errors, state.members, state.alarms, state.unfinished, state.location
 
 
 def _unknown_if_older(row: EndpointRow, not_before: float) -> EndpointRow:

@@ -5,7 +5,6 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 
 from etcdtui.debug_log import logger, timed
-from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.engine.cancelling import (
@@ -25,7 +24,7 @@ from etcdtui.ops.engine.plan import (
 )
 from etcdtui.ops.engine.plan_log import PlanLog
 from etcdtui.ops.engine.records.audit import Phase
-from etcdtui.ops.engine.running.polls import Polls
+from etcdtui.ops.engine.running.polls import poll
 from etcdtui.ops.engine.running.progress import Progress, StepPhase
 from etcdtui.ops.engine.safety.runner_checks import BeforeStep
 
@@ -69,14 +68,14 @@ class Run:
         self.notes: list[Note] = []
         self.lock: HeldLock | None = None
 
-        self.polls = Polls(context)
+        self.state = context.state()
+        """The last poll of this run."""
         self.idle = stopped_nodes(self.state)
         """The nodes that were already stopped before the plan."""
         self.link = Link(plan, context, self._report_link)
 
-    @property
-    def state(self) -> ClusterState:
-        return self.polls.state
+    def poll(self, *, settled: bool = False, not_before: float | None = None) -> None:
+        self.state = poll(self.context, settled=settled, not_before=not_before)
 
     @property
     def step(self) -> Step:

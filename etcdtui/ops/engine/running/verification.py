@@ -1,5 +1,7 @@
 """Waits until the cluster shows the effect of a step."""
 
+import time
+
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.cluster import Wait
 from etcdtui.ops.engine.cancelling import (
@@ -9,7 +11,7 @@ from etcdtui.ops.engine.idle import IdleBreaker
 from etcdtui.ops.engine.plan import (
     Outcome,
 )
-from etcdtui.ops.engine.recent_poll import wait_for_next_poll
+from etcdtui.ops.engine.running.polls import can_share
 from etcdtui.ops.engine.running.progress import StepPhase
 from etcdtui.ops.engine.running.run import PlanStopped, Run
 from etcdtui.ops.engine.safety.split_brain import stop_foreign_nodes
@@ -29,23 +31,27 @@ def verify(run: Run, did: str) -> str:
     idle = IdleBreaker(run.context)
 
     # A wait has changed nothing since the poll for its guards.
-    reuses_poll = isinstance(step.args, Wait)
+    reuses_poll = isinstance(step.args, Wait) and can_share(run.context, run.state)
     not_before: float | None = None
 
     def pause(seconds: float) -> None:
+        """A pause ends early because a poll has shown a change, so that poll is the one to judge."""
         nonlocal not_before
-        not_before = wait_for_next_poll(run.context, seconds)
+        began = time.monotonic()
+        run.context.wait_for_change(seconds)
+        was_woken = time.monotonic() - began < seconds
+        not_before = began if was_woken and run.context.provider.observer.is_remote else None
 
     def evaluate() -> CheckResult:
         nonlocal reuses_poll
         if run.lock is not None:
             run.lock.confirm_ahead(run.state, step)
-        if not (reuses_poll and run.polls.is_reusable):
-            run.polls.refresh(not_before=not_before)
+        if not reuses_poll:
+            run.poll(not_before=not_before)
         reuses_poll = False
 
         if run.link.is_in_doubt(step, run.state) and run.wait_for_link(step, Outcome.UNKNOWN):
-            run.polls.refresh()
+            run.poll()
         state = run.state
         if split := stop_foreign_nodes(run.context.provider, run.plan, run.index + 1, state):
             raise PlanStopped(Outcome.FAILED, f"{step.title}: {split}", final=True)
@@ -65,7 +71,6 @@ def verify(run: Run, did: str) -> str:
         logged.outcome = end.name.lower()
 
     if end is WaitEnd.DONE:
-        run.polls.hand_on()
         return f"{did}; {result.text}" if did else result.text
     if end is WaitEnd.CANCELLED:
         raise PlanStopped(Outcome.CANCELLED, f"{step.title}: cancelled: {result.text}")

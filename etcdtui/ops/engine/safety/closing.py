@@ -22,7 +22,6 @@ from etcdtui.ops.engine.cancelling import ALL_NODES, left_down
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
 from etcdtui.ops.engine.lock import REQUEST_TIMEOUT
 from etcdtui.ops.engine.plan import Plan, Step, all_args
-from etcdtui.ops.engine.recent_poll import reusable_state
 from etcdtui.ops.engine.safety.identity import removed_by
 from etcdtui.ops.engine.safety.service import DIAGNOSE, UNREAD, check_service, subject_of
 
@@ -159,10 +158,6 @@ class ClosingCheck:
         with_dependents = has_waited or any(s.node for s in (*self._before, *self.required))
         began = time.monotonic()
         is_stable = isinstance(plan.steps[-1].args, WaitForDependents)
-
-        if is_stable and state is None:
-            # That wait has not changed etcd.
-            state = reusable_state(self._context)
 
         while True:
             elapsed = time.monotonic() - began

@@ -10,15 +10,15 @@ from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, Done, executor
 from etcdtui.ops.engine.records.last_seen import accept, accept_serving
 from etcdtui.ops.engine.safety.transition import is_in_transition
 from etcdtui.ops.shared.nodes.data_checks import check_start
-from etcdtui.ops.shared.nodes.read_ahead import moment_of_start
 from etcdtui.polling import attempts
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import lifecycle_of
-from etcdtui.providers.moment import end_moment
 from etcdtui.providers.operation import Operation, joined
 from etcdtui.providers.orchestrated import orchestrated
 from etcdtui.providers.parts.nodes import Lifecycle
 from etcdtui.providers.progress import report_progress
+from etcdtui.providers.survey import surveyed, take_surveys
+from etcdtui.providers.transaction import BEFORE_START, current_transaction
 from etcdtui.tasks import on_timeout
 
 SLOW_STOP_THRESHOLD = 2.0
@@ -27,16 +27,23 @@ SLOW_STOP_THRESHOLD = 2.0
 
 @executor(StartNode)
 def _start(args: StartNode, context: Context) -> StepResult:
-    """Start a node."""
-    with moment_of_start(context.provider, context.state(), args.node):
-        _require_safe_start(args, context)
-        return lifecycle_of(context.provider).plan_start(args.node).run()
+    """Start a node, on data that is read now or that the start compares with its survey."""
+    provider = context.provider
+    transaction = current_transaction()
+    if transaction.before is None:
+        transaction.before = take_surveys(provider, {args.node: BEFORE_START}).get(args.node)
+
+    surveys = {args.node: transaction.before} if transaction.before is not None else {}
+    _require_safe_start(args, surveyed(provider, surveys), context)
+    return lifecycle_of(provider).plan_start(args.node).run()
 
 
-def _require_safe_start(args: StartNode, context: Context) -> None:
-    check = check_start(context.provider, context.state(), args.node)
+def _require_safe_start(args: StartNode, known: Provider, context: Context) -> None:
+    check = check_start(known, context.state(), args.node)
+    if check.problem:
+        # The survey may be outdated, which only the start itself would find out.
+        check = check_start(context.provider, context.state(), args.node)
     if check.problem and check.awaits_others:
-        end_moment()
         # The nodes that were just started may be forming a quorum, whose member list can be trusted.
         for _ in attempts(CALL_TIMEOUT, 0.2):
             state = context.settled(fresh=True)

@@ -68,20 +68,20 @@ def start_step(
     *,
     wait: bool = True,
     guard: bool = True,
-    is_undo: bool = False,
+    check: bool = True,
 ) -> Step:
     """Return the step that starts a node.
 
     Args:
         wait: wait until the member is healthy, not just until its process is running.
         guard: refuse if the node is already running.
+        check: refuse if a running node could not start again. The operator may want such a node stopped.
     """
     healthy = MemberHealthy(node.name, member_of(row))
     running = NodeRunState(node.name, member_of(row), states=(RunState.RUNNING,))
     timeout = RENEW_TIMEOUT if node.server else provider.timeouts.start
     call = lifecycle_of(provider).plan_start(node.name)
-    if is_undo:
-        # The operator may want a node stopped that could not start again.
+    if not check:
         call = call.unchecked()
     start = bare_start(node.name, call, healthy if wait else running, timeout)
     return replace(start, guards=(NodeStopped(node.name),)) if guard else start
@@ -113,7 +113,7 @@ def stop_step(provider: Provider, row: EndpointRow | None, node: Node, guards: I
     stop = bare_stop(row, node, lifecycle_of(provider).plan_stop(node.name))
     verify = MemberDown(node.name, member_of(row), node.pid)
     return replace(
-        stop, guards=tuple(guards), verify=verify, undo=start_step(provider, row, node, is_undo=True)
+        stop, guards=tuple(guards), verify=verify, undo=start_step(provider, row, node, check=False)
     )
 
 

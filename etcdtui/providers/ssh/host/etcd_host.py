@@ -209,6 +209,8 @@ class EtcdHost(Host):
 
     def set_trouble(self, trouble: str = "") -> None:
         """Record why etcd did not respond on a reachable host. An empty string clears the error."""
+        if not trouble:
+            self.answered.set()
         before, since = self._trouble
         self._trouble = (trouble, since if before and trouble else time.monotonic())
 

@@ -24,8 +24,16 @@ from etcdtui.providers.machine import machine_label
 from etcdtui.providers.preludes import EXISTS
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.commands.batch import Command, Results, run_together
+from etcdtui.providers.ssh.connection.commands.chain import Link
 from etcdtui.providers.ssh.connection.commands.result import CommandResult
-from etcdtui.providers.ssh.connection.commands.shell import TAKE, CommandLost, Shell, ShellWatch, checked
+from etcdtui.providers.ssh.connection.commands.shell import (
+    TAKE,
+    CommandLost,
+    HostCommand,
+    Shell,
+    ShellWatch,
+    checked,
+)
 from etcdtui.providers.ssh.connection.commands.sudo import Root
 from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.connection.hints import Hints, Subjects
@@ -268,6 +276,8 @@ class Host:
         """The inventory gives it a file."""
         self.on_start: Callable[[], None] = lambda: None
         """Called when a probe finds that etcd has started. It must not block."""
+        self.answered = threading.Event()
+        """Set whenever its etcd answers a request."""
         self.unsearched = "the host was not searched"
         """The reason why the search for a stopped member may have missed one. Untrusted text."""
         self._name = name
@@ -536,8 +546,16 @@ class Host:
 
     def record(self) -> None:
         """Save the command line of the etcd process on the host, so that it can be started again."""
+        self.last_process.forget()
+        self.keep("", self._running_command())
+
+    def plan_record(self) -> Link:
+        """Return `record` as a part of the script that stops etcd."""
+        return Link(self._saving("", self._running_command()), self._not_saved)
+
+    def _running_command(self) -> dict[str, Any]:
         detected = self.etcd
-        self.keep_command(
+        return self._adopt_command(
             detected.argv,
             detected.log_file,
             detected.uid,
@@ -556,6 +574,10 @@ class Host:
             more: additional `DetectedService` fields to save.
         """
         self.last_process.forget()
+        self.keep("", self._adopt_command(argv, log_file, uid, **more))
+
+    def _adopt_command(self, argv: Sequence[str], log_file: str, uid: int, **more: Any) -> dict[str, Any]:
+        """Return the record of a command, which is no longer only a proposal."""
         with self._cv:
             if self.etcd.found is not None:
                 self._detection = replace(self._detection, etcd=replace(self.etcd, found=None))
@@ -564,24 +586,30 @@ class Host:
             command["binary"] = self.etcd.program
         if uid == self.etcd.uid:
             command["groups"] = list(self.etcd.groups)
-        self.keep("", {**command, **left_out_fields(self.etcd.left_out), "saved_at": time.time()})
+        return {**command, **left_out_fields(self.etcd.left_out), "saved_at": time.time()}
 
     def keep(self, what: str, values: Mapping[str, Any]) -> None:
         """Save values as a JSON record in the login account's home. Raises NodeError on failure."""
-        text = json.dumps(values).encode()
-        name = self.record_name + (f".{what}" if what else "")
         try:
-            result = self.shell.run(script(_KEEP, RECORDS, name, str(len(text))), stdin=text)
+            result = self._saving(what, values).call()
         finally:
             with self._cv:
                 # A new value also makes a running probe start over, which may have read the old record.
                 units = None if what == RETIRED else self._detection.other_units
                 self._detection = replace(self._detection, other_units=units)
         if result.code:
-            raise NodeError(
-                f"{self.name}: cannot save the start command in ~/{RECORDS}: {sanitize(result.err, 120)}",
-                "free up disk space there, or set the command line as `command` in the profile",
-            )
+            raise self._not_saved(result)
+
+    def _saving(self, what: str, values: Mapping[str, Any]) -> HostCommand:
+        text = json.dumps(values).encode()
+        name = self.record_name + (f".{what}" if what else "")
+        return HostCommand(self.shell, script(_KEEP, RECORDS, name, str(len(text))), root=False, stdin=text)
+
+    def _not_saved(self, result: CommandResult) -> NodeError:
+        return NodeError(
+            f"{self.name}: cannot save the start command in ~/{RECORDS}: {sanitize(result.err, 120)}",
+            "free up disk space there, or set the command line as `command` in the profile",
+        )
 
     def kept(self, what: str = "") -> dict[str, Any]:
         """Return the values of a saved record. Empty if it is missing or has a newer format."""

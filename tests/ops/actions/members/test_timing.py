@@ -87,7 +87,7 @@ MOMENTS: dict[str, tuple[str, str, Script, Outcome, list[str], str]] = {
         UNKNOWN, [], "sent, but the result is unknown: no",
     ),
     "another console adds a member there first": (
-        "add-member", "", lambda c: c.on("fresh", lambda: stranger(c), 4),
+        "add-member", "", lambda c: c.on("fresh", lambda: stranger(c), 6),
         FAILED, [], "another console has added n51 as member 4d",
     ),
     "the member is removed before its node is prepared": (
@@ -141,10 +141,10 @@ MOMENTS: dict[str, tuple[str, str, Script, Outcome, list[str], str]] = {
         FAILED, REMOVE[:1], "no member confirms it",
     ),
     "another console removes it first": (
-        "remove-member", "n3", lambda c: c.on("fresh", lambda: c.remove(3), 4), DONE, REMOVE[1:], "",
+        "remove-member", "n3", lambda c: c.on("fresh", lambda: c.remove(3), 6), DONE, REMOVE[1:], "",
     ),
     "another console removes it first, and a member lags": (
-        "remove-member", "n3", lambda c: lagging(c).on("fresh", lambda: c.remove(3), 4),
+        "remove-member", "n3", lambda c: lagging(c).on("fresh", lambda: c.remove(3), 6),
         FAILED, [], "the removal was sent, but n2 still lists the member",
     ),
     "the response is lost and the member list cannot be read": (
@@ -167,7 +167,7 @@ MOMENTS: dict[str, tuple[str, str, Script, Outcome, list[str], str]] = {
         "remove-member", "n3", lambda c: c.crash(3), DONE, REMOVE, "",
     ),
     "another member fails before the removal": (
-        "remove-member", "n3", lambda c: c.on("fresh", lambda: c.crash(2), 3),
+        "remove-member", "n3", lambda c: c.on("fresh", lambda: c.crash(2), 5),
         FAILED, [], "removing n3 would leave 1 of 2 voters healthy, quorum is 2",
     ),
 }  # fmt: skip

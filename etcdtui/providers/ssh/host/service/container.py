@@ -13,13 +13,15 @@ from etcdtui.providers.ssh.host.detect.shell_command import unwrap_command
 from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.service.manager import (
-    POLL,
+    EXIT_WINDOW,
     Control,
     NextStart,
+    ServiceState,
 )
 from etcdtui.providers.ssh.host.service.process import Supervised
 from etcdtui.providers.ssh.host.settings.recreate import compose_up
 
+POLL = 0.2
 ENTRYPOINT_WAIT = 20.0
 """Seconds to watch an entrypoint script for its failure. It may also wait for members that start later."""
 
@@ -43,15 +45,14 @@ class InContainer(Supervised):
             raise NodeError(problem, compose_up(container) or "create it again")
         return self._supervisor_command(action, container.name, root=container.needs_root)
 
-    def _await_start(self) -> RunState:
-        state = RunState.STARTING
+    def _await_start(self) -> ServiceState:
         for _ in attempts(ENTRYPOINT_WAIT, POLL):
-            # Until etcd has a process, only the engine knows whether the container runs.
-            self.host.probe(full=True)
-            if (state := self.status().state) is not RunState.STARTING:
+            if self.last_status().state is not RunState.STARTING:
                 break
             report_progress(f"{self.host.name}: waiting for the container's entrypoint to start etcd")
-        return self._watch_exit(state)
+            # Until etcd has a process, only the engine knows whether the container runs.
+            self.host.probe(full=True)
+        return self._await(lambda now: now.state is not RunState.RUNNING, EXIT_WINDOW)
 
     def start_obstacle(self) -> str:
         """Docker would mount an empty directory instead of a missing file, and Podman refuses to start."""
@@ -85,8 +86,8 @@ class InContainer(Supervised):
     def _keep_stopped(self, stop: Control, timeout: float) -> None:
         """Stop a crash-looping container until it stays down. Podman 4.3 ignores a stop between restarts."""
         for _ in attempts(timeout, POLL):
-            self.status()
             container = self._container
             if not (container.restarts and (container.is_up or container.is_restarting)):
                 return
             stop.command.run()
+            self.host.probe(full=True)

@@ -7,23 +7,22 @@ from functools import partial
 from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import STOP_TIMEOUT
-from etcdtui.providers.moment import end_moment
 from etcdtui.providers.operation import Operation, announce_start
 from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.providers.ssh.host.data.wal_dir import complete_move
 from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
+from etcdtui.providers.ssh.host.service.change import PROBE_WAIT, unknown_if_disconnected
 from etcdtui.providers.ssh.host.service.manager import (
-    PROBE_WAIT,
     Control,
     ExitLog,
     Manager,
-    unknown_if_disconnected,
+    ServiceState,
 )
 from etcdtui.providers.ssh.host.service.managers import manager_of
 from etcdtui.providers.ssh.host.service.start_method import start_method
-from etcdtui.providers.ssh.host.shared_reads import read_shared
+from etcdtui.providers.transaction import current_transaction
 
 KILL_WAIT = 5.0
 
@@ -68,7 +67,7 @@ class ServiceControl:
 
     def start_obstacle(self) -> str:
         """See `Manager.start_obstacle`."""
-        return read_shared(self.host, "start obstacle", self._manager.start_obstacle)
+        return self._manager.start_obstacle()
 
     def _require_startable(self) -> None:
         """Refuse a plan that stops a running etcd and could not start it again."""
@@ -95,26 +94,32 @@ class ServiceControl:
     def start(self) -> str:
         """Start etcd. In a plan, raises if the probes find another way to start it than the reviewed one."""
         complete_move(Files(self.host))
-        with self.host.shell.early_session():
-            status = self._manager.status()
-            if self._manager.is_started(status):
-                return f"{self.host.name}: already running ({status.detail})"
+        status = self._status(expects_process=False)
+        if self._manager.is_started(status):
+            return f"{self.host.name}: already running ({status.detail})"
 
-            self._manager.require_data()
-            end_moment()
-            manager = self._manager
-            control = manager.command(HostAction.START)
-            announce_start(start_method(self.host, control))
-            return manager.start(self._log, control)
+        self._manager.require_data()
+        manager = self._manager
+        control = manager.command(HostAction.START)
+        announce_start(start_method(self.host, control))
+        return manager.start(self._log, control)
 
     def stop(self, timeout: float) -> str:
-        with self.host.shell.early_session():
-            status = self._manager.status()
-            return self._manager.stop(status, timeout)
+        status = self._status(expects_process=True)
+        return self._manager.stop(status, timeout)
 
     def _kill(self) -> str:
-        status = self._manager.status()
+        status = self._status(expects_process=True)
         return self._manager.end(HostAction.KILL, status, KILL_WAIT)
+
+    def _status(self, *, expects_process: bool) -> ServiceState:
+        """Probe the host, unless the last probe calls for a change whose script compares the host first."""
+        if current_transaction().stamp is not None:
+            status = self._manager.last_status()
+            is_due = status.pid is not None if expects_process else status.state.has_ended
+            if is_due:
+                return status
+        return self._manager.status()
 
     def restart(self) -> str:
         self.host.probe(PROBE_WAIT)

@@ -19,12 +19,12 @@ from etcdtui.providers.ssh.host.detect.status import is_service_down
 from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from etcdtui.providers.ssh.host.host import FULL_PROBE_TIMEOUT, Host
 from etcdtui.providers.ssh.host.service import kubelet
+from etcdtui.providers.ssh.host.service.change import unknown_if_disconnected
 from etcdtui.providers.ssh.host.service.manager import (
     Control,
     ExitLog,
     Manager,
     ServiceState,
-    unknown_if_disconnected,
 )
 from etcdtui.providers.ssh.host.service.process import PlainProcess, Supervised
 from etcdtui.providers.ssh.host.service.static_pod import FAILURE_WINDOW, StaticPod

@@ -3,12 +3,11 @@
 Each kind has a module, and `etcdtui.providers.ssh.host.service.managers` chooses among them.
 """
 
-import contextlib
 import shlex
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, NamedTuple, Protocol
 
-from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
+from etcdtui.errors import NodeError
 from etcdtui.model.cluster import RunState
 from etcdtui.model.settings.effective import ReadFile
 from etcdtui.model.settings.environment import of_environment
@@ -18,6 +17,7 @@ from etcdtui.providers.operation import Operation
 from etcdtui.providers.preludes import EXISTS
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.settings.node_files import FileEdit
+from etcdtui.providers.ssh.connection.commands.chain import Link
 from etcdtui.providers.ssh.connection.commands.shell import HostCommand
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, is_configured
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
@@ -25,19 +25,20 @@ from etcdtui.providers.ssh.host.detect.status import describe
 from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
+from etcdtui.providers.ssh.host.service.change import (
+    PROBE_WAIT,
+    end_etcd,
+    start_etcd,
+    unknown_if_disconnected,
+)
 from etcdtui.providers.ssh.host.settings.source import SettingsSource
-from etcdtui.providers.ssh.host.shared_reads import full_probe
+from etcdtui.providers.transaction import current_transaction
 
-PROBE_WAIT = 15.0
-"""Timeout in seconds for a probe during a change. It is long so that a busy host does not abort it."""
-POLL = 0.2
+POLL = 0.1
 STARTUP_FAILURE_WINDOW = 1.5
 """Seconds to watch a newly started etcd for an immediate failure."""
 EXIT_WINDOW = 0.4
 """Seconds to watch a new process. If etcd cannot use its data directory, it exits almost immediately."""
-QUICK_PERIOD = 2.0
-"""Seconds within which etcd usually starts or exits. Until then, a wait probes every `QUICK_POLL` seconds."""
-QUICK_POLL = 0.04
 SUPERVISOR_TIMEOUT = 75.0
 """Timeout in seconds for commands of docker and other supervisors. A stop may take up to 60 seconds."""
 
@@ -122,10 +123,9 @@ class Manager:
         """Probe the host."""
         return self._describe(self.host.probe(PROBE_WAIT))
 
-    def _detected_status(self) -> ServiceState:
-        """Detect the service after a wait. The last probe of that wait is enough if it was a full one."""
-        host = self.host
-        return self._describe(host.probe(PROBE_WAIT, full=True, not_before=host.detection.started_at))
+    def last_status(self) -> ServiceState:
+        """Return the state in the last probe. Does not contact the host."""
+        return self._describe(self.host.detection.probe or ProbeResult())
 
     def _describe(self, probe: ProbeResult) -> ServiceState:
         return ServiceState(*describe(probe, self.host.etcd, self.host.configured, ""))
@@ -195,9 +195,10 @@ class Manager:
             # The unit has failed before its first data, and a complete search has found no other.
             return
 
-        probe = full_probe(host)
-        latest = host.detection.probe or probe
-        if latest.data == "absent" and not is_configured(host.configured):
+        if current_transaction().stamp is None:
+            host.probe(full=True)
+        probe = host.detection.probe
+        if probe is not None and probe.data == "absent" and not is_configured(host.configured):
             raise NodeError(
                 f"{host.name}: {host.etcd.data_dir} is missing: the member would start without its data",
                 "if that is intended, set `unit`, `manifest` or `pid_file` in the profile",
@@ -210,11 +211,11 @@ class Manager:
     def restart(self, log: ExitLog, timeout: float) -> str:
         raise NotImplementedError
 
-    def _launch(self, control: Control, log: ExitLog, wait: Callable[[], RunState]) -> str:
+    def _launch(self, control: Control, log: ExitLog, wait: Callable[[], ServiceState]) -> str:
         host = self.host
-        control.command.run()
+        start_etcd(host, control.command, STARTUP_FAILURE_WINDOW)
         with unknown_if_disconnected(host, "the start"):
-            state, detail, pid = self._confirm_start(wait())
+            state, detail, pid = wait()
             if state.has_ended:
                 raise self._start_error(log, detail)
 
@@ -226,30 +227,23 @@ class Manager:
             problem += f": {reason}"
         return NodeError(problem)
 
-    def _confirm_start(self, state: RunState) -> ServiceState:
-        """Detect the new process, and return its description with the state that the start has reached."""
-        return self._detected_status()._replace(state=state)
-
-    def _await_start(self) -> RunState:
+    def _await_start(self) -> ServiceState:
         return self._await(self._is_settled, STARTUP_FAILURE_WINDOW)
 
     @staticmethod
     def _is_settled(now: ServiceState) -> bool:
         return now.state is RunState.FAILED or (now.state is RunState.RUNNING and now.pid is not None)
 
-    def _watch_exit(self, state: RunState, seconds: float = EXIT_WINDOW) -> RunState:
-        if state is not RunState.RUNNING:
-            return state
-        return self._await(lambda now: now.state is not RunState.RUNNING, seconds)
-
-    def _await(self, done: Callable[[ServiceState], bool], timeout: float) -> RunState:
-        state = RunState.UNKNOWN
-        for _ in _probe_times(timeout):
-            now = self.status()
-            state = now.state
-            if done(now):
+    def _await(self, done: Callable[[ServiceState], bool], timeout: float) -> ServiceState:
+        """Wait for a state that the host's script cannot recognize. Usually its survey shows it already."""
+        now = self.last_status()
+        if done(now):
+            return now
+        for _ in attempts(timeout, POLL):
+            if done(now := self.status()):
                 break
-        return state
+        self.host.probe(PROBE_WAIT, full=True)
+        return now
 
     # -- stopping ------------------------------------------------------------------------------------
 
@@ -265,15 +259,20 @@ class Manager:
         if not self._has_something_to_end(action, status):
             return f"{host.name}: not running"
 
-        if self._needs_record() and not host.configured.command:
-            host.record()
-        self._send_end(action, control, status)
+        saving = [host.plan_record()] if self._needs_record() and not host.configured.command else []
+        try:
+            end_etcd(host, [*saving, *self._ending(action, control, status)], pid, timeout)
+        except NodeError:
+            # `systemctl kill` fails if some of the unit's processes exit while it is killing them.
+            if is_stop or self.status().pid == pid:
+                raise
+        if saving:
+            host.last_process.forget()
 
         with unknown_if_disconnected(host, "the signal"):
             if is_stop:
                 self._keep_stopped(control, timeout)
-            self._await_exit(pid, timeout)
-            after = self._detected_status()
+            after = self._await(lambda now: now.pid is None or now.pid != pid, POLL)
         if after.pid is not None and after.pid == pid:
             hint = "wait, or kill it" if is_stop else "check its disk"
             raise NodeError(f"{host.name}: pid {pid} is still running after {timeout:g} s", hint)
@@ -295,20 +294,13 @@ class Manager:
             return True
         return status.state is RunState.STARTING or self._may_respawn()
 
-    def _send_end(self, action: HostAction, control: Control, status: ServiceState) -> None:
-        try:
-            control.command.run()
-        except NodeError:
-            # `systemctl kill` fails if some of the unit's processes exit while it is killing them.
-            if action is HostAction.STOP or self.status().pid == status.pid:
-                raise
-
-        if status.state is RunState.FROZEN and status.pid is not None and not self.resumes_frozen:
+    def _ending(self, action: HostAction, control: Control, status: ServiceState) -> list[Link]:
+        links = [Link(control.command)]
+        if action is HostAction.STOP and status.state is RunState.FROZEN and not self.resumes_frozen:
             # A frozen process handles SIGTERM only after SIGCONT.
-            HostCommand(self.host.shell, ["kill", "-CONT", str(status.pid)], control.command.root).run()
-
-    def _await_exit(self, pid: int | None, timeout: float) -> None:
-        self._await(lambda now: now.pid is None or now.pid != pid, timeout)
+            resume = HostCommand(self.host.shell, ["kill", "-CONT", str(status.pid)], control.command.root)
+            links.append(Link(resume))
+        return links
 
     def _may_respawn(self) -> bool:
         return False
@@ -432,23 +424,3 @@ class Manager:
         """Revert `retire`, after the files have their names again."""
         self.reload(enable=detected.unit if record["enabled"] else "")
         self.host.refresh(detected)
-
-
-def _probe_times(timeout: float) -> Iterator[None]:
-    yield from attempts(min(timeout, QUICK_PERIOD), QUICK_POLL)
-    if timeout > QUICK_PERIOD:
-        yield from attempts(timeout - QUICK_PERIOD, POLL)
-
-
-@contextlib.contextmanager
-def unknown_if_disconnected(host: Host, what: str) -> Iterator[None]:
-    """Raise OutcomeUnknown if the connection to the host is lost after a command was sent."""
-    try:
-        yield
-    except NodeError:
-        raise
-    except ProviderError as error:
-        raise OutcomeUnknown(
-            f"{host.name}: {what} was sent, then the connection to the host was lost: {error.message}",
-            "check the host before trying again",
-        ) from None

@@ -2,7 +2,6 @@
 
 import posixpath
 import shlex
-import time
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from itertools import takewhile
@@ -72,6 +71,7 @@ class PlainProcess(Manager):
 
     def start(self, log: ExitLog, control: Control) -> str:
         before = self.host.etcd
+        self.host.answered.clear()
         try:
             result = self._launch(control, log, self._await_start)
         except NodeError as error:
@@ -94,16 +94,12 @@ class PlainProcess(Manager):
             with suppress(ProviderError):
                 self.host.record()
 
-    def _confirm_start(self, state: RunState) -> ServiceState:
-        """Nothing reports the exit of a plain process, so watch it. The detection runs meanwhile."""
-        # The last probe has found the process.
-        deadline = self.host.detection.started_at + EXIT_WINDOW
-        started = super()._confirm_start(state)
-
-        later = self._watch_exit(state, deadline - time.monotonic())
-        if later is not state:
-            return super()._confirm_start(later)
-        return started
+    def _await_start(self) -> ServiceState:
+        """Nothing reports the exit of a plain process, so watch it until it has answered a poll."""
+        now = super()._await_start()
+        if now.state is not RunState.RUNNING or self.host.answered.wait(EXIT_WINDOW):
+            return now
+        return self.status()
 
     def _needs_record(self) -> bool:
         return True

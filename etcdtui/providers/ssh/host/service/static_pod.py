@@ -33,14 +33,13 @@ from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from etcdtui.providers.ssh.host.host import FULL_PROBE_TIMEOUT, Host
 from etcdtui.providers.ssh.host.kubeadm.control_plane import API_SERVER, ControlPlane, uses_etcd
 from etcdtui.providers.ssh.host.service import kubelet
+from etcdtui.providers.ssh.host.service.change import PROBE_WAIT, unknown_if_disconnected
 from etcdtui.providers.ssh.host.service.manager import (
-    PROBE_WAIT,
     Control,
     ExitLog,
     Manager,
     NextStart,
     ServiceState,
-    unknown_if_disconnected,
 )
 from etcdtui.providers.ssh.host.settings.file_edits import (
     changed_manifest,

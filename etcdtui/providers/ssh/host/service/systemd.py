@@ -33,9 +33,9 @@ from etcdtui.providers.ssh.host.detect.unit import (
     working_directory,
 )
 from etcdtui.providers.ssh.host.files import Files
+from etcdtui.providers.ssh.host.service.change import PROBE_WAIT
 from etcdtui.providers.ssh.host.service.journal import journal_command, journal_lines, timed_journal_command
 from etcdtui.providers.ssh.host.service.manager import (
-    PROBE_WAIT,
     SUPERVISOR_TIMEOUT,
     Control,
     Definition,
@@ -182,7 +182,7 @@ class Systemd(Manager):
         self._extend_start_timeout()
         return result
 
-    def _await_respawn(self, failed_pid: str) -> RunState:
+    def _await_respawn(self, failed_pid: str) -> ServiceState:
         """Wait for a pending auto-restart, which a start command does not speed up."""
         shown = self.host.unit_property
 

@@ -11,19 +11,18 @@ from etcdtui.providers.ssh.host.detect.detection import DetectedService, Service
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
 from etcdtui.providers.ssh.host.service.control import ServiceControl
 from etcdtui.providers.ssh.host.service.process import PlainProcess
-from etcdtui.providers.ssh.host.service.systemd import Systemd
 
 
 @pytest.mark.parametrize(("state", "is_stopped"), [("active", True), ("inactive", False)])
 def test_active_unit_is_stopped_before_its_etcd_has_started(state, is_stopped):
     host = mock.Mock(etcd=DetectedService(ServiceManager.SYSTEMD, "etcd.service"), configured=SshHost())
     host.shell = mock.MagicMock()
-    host.probe.return_value = ProbeResult(unit={"ActiveState": state})
+    host.detection.probe = host.probe.return_value = ProbeResult(unit={"ActiveState": state})
     host.unit_property.return_value = ""
     service = ServiceControl(host, mock.Mock(), lambda: None)
-    with mock.patch.object(Systemd, "command") as command:
+    with mock.patch("etcdtui.providers.ssh.host.service.manager.end_etcd") as end:
         service.stop(1)
-    assert command.return_value.command.run.called == is_stopped
+    assert end.called == is_stopped
 
 
 def test_masked_unit_is_not_stopped_for_a_restart():
