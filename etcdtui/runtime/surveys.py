@@ -3,6 +3,7 @@
 from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.providers.base import Provider
 from etcdtui.providers.progress import report_progress
+from etcdtui.providers.settings.facts import uses_tls
 from etcdtui.providers.survey import FOR_START, Section, Surveys, take_surveys
 from etcdtui.runtime.diagnosis.data_loss import will_read_disks
 
@@ -17,9 +18,7 @@ def survey_for_review(provider: Provider, state: ClusterState, node: Node, own: 
     others = Section.DEPENDENTS
     if Section.DATA in own and will_read_disks(state):
         others |= Section.DATA
-    # A node that reconnects depends on the certificates of its peers.
-    has_peer_tls = any(url.startswith("https://") for url in node.peer_urls)
-    if Section.TRIAL in own or (Section.CONFIG in own and has_peer_tls):
+    if Section.CONFIG in own and uses_tls(state):
         others |= _WITH_CONFIG
 
     wanted = {other.name: others for other in _reachable(state)}

@@ -140,6 +140,11 @@ def tls_urls(row: EndpointRow) -> dict[Role, list[str]]:
     }
 
 
+def uses_tls(state: ClusterState) -> bool:
+    """Return whether a member that starts can depend on the files of the others."""
+    return any(urls for row in state.rows for urls in tls_urls(row).values())
+
+
 def _ports(row: EndpointRow) -> Iterable[tuple[Role, str]]:
     if is_tls(row.endpoint):
         yield Role.SERVER, row.endpoint

@@ -23,7 +23,6 @@ from etcdtui.ops.engine.preconditions import Facts, current_answers
 from etcdtui.ops.preconditions import PRECONDITIONS
 from etcdtui.ops.reach import plan_within_reach
 from etcdtui.ops.registry import ACTIONS, actions_for
-from etcdtui.ops.shared.nodes.restart_check import without_trials
 from etcdtui.providers.base import Provider
 from etcdtui.providers.offline.data_dir import DataDamaged
 from etcdtui.providers.survey import Surveys
@@ -87,8 +86,7 @@ class RemedyPlanner:
         if missing := {field.name for field in action.fields if field.required} - options.keys():
             form = (prompt for prompt in prompts(action, request) if prompt.kind is not Kind.SECRET)
             options |= {prompt.name: prompt.proposal for prompt in form if prompt.name in missing}
-        with without_trials():
-            plan = plan_within_reach(action, replace(request, options=values(action, options)))
+        plan = plan_within_reach(action, replace(request, options=values(action, options)))
         answers = current_answers(PRECONDITIONS, Facts(plan, plan.steps, request))
         refusals = refusals_in(answers)
         final = [verdict for verdict in refusals if not (remedy.override and verdict.overridable)]

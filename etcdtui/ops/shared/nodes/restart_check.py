@@ -1,8 +1,6 @@
 """Checks a restart with what only its plan knows: it tries the new settings, and reads the stored data."""
 
-import contextlib
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-from contextvars import ContextVar
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 
@@ -24,21 +22,10 @@ from etcdtui.ops.engine.preconditions import Answers, Facts, Moment, optional
 from etcdtui.ops.shared.nodes import repairs
 from etcdtui.ops.shared.nodes.startable import check_startable
 from etcdtui.providers.base import Provider
-from etcdtui.providers.settings.facts import READ_TIMEOUT, read_facts
+from etcdtui.providers.settings.facts import READ_TIMEOUT, read_facts, uses_tls
 from etcdtui.tasks import Tasks
 
 MAX_REASONS = 3
-_may_try = ContextVar("may_try", default=True)
-
-
-@contextlib.contextmanager
-def without_trials() -> Iterator[None]:
-    """Skip trial starts in this thread. A diagnosis plans its remedies often, also in the background."""
-    token = _may_try.set(False)
-    try:
-        yield
-    finally:
-        _may_try.reset(token)
 
 
 def check_restart(
@@ -48,6 +35,7 @@ def check_restart(
     *,
     changes_version: bool = False,
     changed: Changes | None = None,
+    is_thorough: bool = True,
 ) -> tuple[Note | Unknown | Refusal, ...]:
     """Return notes on the passed checks, and on the checks that could not run.
 
@@ -56,12 +44,14 @@ def check_restart(
 
     Args:
         changed: settings that get new values before the restart, so that their problems do not count.
+        is_thorough: whether to try the settings, and to read the data.
     """
     rows = [row for row in map(state.row_of_node, nodes) if row is not None]
     if not rows or provider.inspector.node_config is None:
         return ()
     names = {row.name for row in rows}
-    facts = read_facts(provider, state, state.scaled(READ_TIMEOUT))
+    concerned = state if uses_tls(state) else replace(state, rows=tuple(rows))
+    facts = read_facts(provider, concerned, state.scaled(READ_TIMEOUT))
     has_connections = any(row.reading.answered for row in rows)
     peers = {row.name for row in state.rows if row.reading.answered} if has_connections else set()
     reasons = [
@@ -72,7 +62,7 @@ def check_restart(
             changes_version,
         ),
     ]
-    if not reasons and _may_try.get() and provider.inspector.try_settings is not None:
+    if not reasons and is_thorough and provider.inspector.try_settings is not None:
         rejections, untried = _ask_etcd(
             provider.inspector.try_settings,
             [row for row in rows if row.name in facts.settings],
@@ -95,7 +85,7 @@ def check_restart(
             hint="fix that first; nothing was restarted",
         )
         return (unfit,)
-    of_starts = tuple(check_startable(provider, state, rows, changed or ())) if _may_try.get() else ()
+    of_starts = tuple(check_startable(provider, state, rows, changed or ())) if is_thorough else ()
     if refusal := next((answer for answer in of_starts if isinstance(answer, Refusal)), None):
         return (refusal,)
     if failed := [item for item in facts.unchecked if item.has_failed and item.member in names & peers]:
@@ -154,10 +144,16 @@ def check_restarts(facts: Facts) -> Answers:
 
     changes_version = repairs.changes_version(plan)
     changed = repairs.chosen_settings(facts)
-    with without_trials() if facts.moment is Moment.STEP else contextlib.nullcontext():
-        notes = check_restart(
-            facts.provider, facts.state, sorted(nodes), changes_version=changes_version, changed=changed
-        )
+    # A diagnosis plans its remedies often, also in the background.
+    is_thorough = not facts.is_diagnosis and facts.moment is not Moment.STEP
+    notes = check_restart(
+        facts.provider,
+        facts.state,
+        sorted(nodes),
+        changes_version=changes_version,
+        changed=changed,
+        is_thorough=is_thorough,
+    )
     for note in notes:
         yield optional(note) if isinstance(note, Unknown) else note
 
