@@ -28,13 +28,13 @@ from tests.support.waiting import wait_until
 
 KINDS = ("full probes", "inspections", "commands", "requests to etcd", "round trips in a row")
 LIMITS = {
-    "c": (3, 1, 15, 3, 0),
-    "c, stopped": (5, 3, 20, 4, 0),
+    "c": (2, 1, 10, 5, 0),
+    "c, stopped": (2, 1, 11, 6, 0),
     "x": (1, 0, 1, 1, 0),
     "x, y": (1, 0, 4, 6, 8),
-    "s": (1, 2, 2, 2, 1),
+    "s": (1, 1, 1, 4, 3),
     "s, y": (3, 2, 8, 6, 10),
-    "r": (2, 2, 6, 1, 1),
+    "r": (2, 1, 4, 3, 2),
     "r, y": (4, 2, 10, 6, 11),
 }
 """By `KINDS`. Commands are counted on the member's own host, which gets the most. A probe or an inspection

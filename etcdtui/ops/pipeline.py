@@ -36,12 +36,15 @@ from etcdtui.ops.shared.copies.reviewed import with_data_seen
 from etcdtui.ops.shared.saving.first_snapshot import with_first_snapshot
 from etcdtui.ops.shared.statefulset.owner_plans import with_owner_warnings
 from etcdtui.providers.base import Provider
+from etcdtui.providers.survey import Surveys
 
 
 class DataChecks(Protocol):
     """The part of the session that protects the only copy of the data."""
 
-    def check_data(self, state: ClusterState, depth: Literal["quiet", "planning"]) -> ClusterState:
+    def check_data(
+        self, state: ClusterState, depth: Literal["quiet", "planning"], surveys: Surveys
+    ) -> ClusterState:
         """Return a state with its `data_loss` up to date. Later states have it too."""
 
     def unread_data(self) -> Mapping[str, Unknown]:
@@ -96,7 +99,7 @@ def _check_data(plan: Plan, now: Situation) -> Plan:
     if not depends_on_data(plan):
         return plan
     if not now.is_data_checked:
-        now.data.check_data(now.state, "quiet" if only_reads(plan.steps) else "planning")
+        now.data.check_data(now.state, "quiet" if only_reads(plan.steps) else "planning", now.request.surveys)
     if only_reads(plan.steps):
         return plan
 

@@ -10,6 +10,7 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.ops.engine.executors import Context
 from etcdtui.providers.base import Provider
 from etcdtui.providers.parts.reading import Logs
+from etcdtui.providers.survey import Surveys
 from etcdtui.runtime.diagnosis.data_loss import Depth
 from etcdtui.runtime.team_history import TeamHistory
 from etcdtui.tasks import Tasks
@@ -56,7 +57,9 @@ class OpenCluster(Context, Protocol):
     def note(self, severity: Severity, text: str, kind: str = "action", plan: str = "") -> None:
         """Add an event to the timeline."""
 
-    def check_data(self, state: ClusterState, depth: Depth = "quiet") -> ClusterState:
+    def check_data(
+        self, state: ClusterState, depth: Depth = "quiet", surveys: Surveys | None = None
+    ) -> ClusterState:
         """Return a state with its `data_loss` up to date."""
 
     def unread_data(self) -> Mapping[str, Unknown]:

@@ -47,6 +47,7 @@ lazy from etcdtui.ops.engine.records.audit import AuditLog
 lazy from etcdtui.ops.engine.records.store import PlanStore
 lazy from etcdtui.ops.engine.resume import InterruptedPlan
 lazy from etcdtui.ops.engine.running.progress import Progress
+lazy from etcdtui.providers.survey import Surveys
 lazy from etcdtui.runtime.actions import ActionService
 lazy from etcdtui.runtime.diagnosis.service import DiagnosisService
 lazy from etcdtui.runtime.keys.browser import KeyReader
@@ -465,9 +466,11 @@ class Session:
     def _data_check_failed(self, text: str) -> None:
         self.note(Severity.WARNING, f"the members' data is not compared: {text}", "provider")
 
-    def check_data(self, state: ClusterState, depth: Depth = "quiet") -> ClusterState:
+    def check_data(
+        self, state: ClusterState, depth: Depth = "quiet", surveys: Surveys | None = None
+    ) -> ClusterState:
         """Return a state with a current `data_loss` and `emptied_nodes`, as later states have. May block."""
-        loss = self._data.check(state, depth)
+        loss = self._data.check(state, depth, surveys)
         return self._operations.mark(replace(state, data_loss=loss, emptied_nodes=self._data.emptied_nodes))
 
     def unread_data(self) -> Mapping[str, Unknown]:

@@ -47,7 +47,7 @@ def install() -> None:
     def on_log(_result, _state, row, log):
         facts["read_logs"][row.key] = log
 
-    def on_sources(results, _session, state):
+    def on_sources(results, _session, state, *_):
         # A log that arrives after its timeout has played no part in the diagnosis.
         late = {item.row for item in results if (item.check, item.severity) == ("logs", Severity.NOT_CHECKED)}
         facts["logs"] = {key: log for key, log in dict(facts["read_logs"]).items() if key not in late}

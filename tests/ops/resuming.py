@@ -35,7 +35,7 @@ class Interrupted:
             scan=None,
             state=lambda: state,
             settled=lambda fresh=False: state,
-            check_data=lambda current, depth="": current,
+            check_data=lambda current, *_: current,
             unread_data=dict,
         )
         planning = Planning(session, None, self.store)

@@ -33,7 +33,7 @@ from tests.ops.shared.nodes.disks import Disks, full
 from tests.ops.worlds import CLUSTER, simple
 
 UP = simple(3)
-DATA = SimpleNamespace(check_data=lambda state, _depth: state, unread_data=dict)
+DATA = SimpleNamespace(check_data=lambda state, *_: state, unread_data=dict)
 LOSS = DataLoss(CLUSTER, 50, 1, 0.0, "n1", is_verified=True)
 
 

@@ -23,6 +23,6 @@ def test_early_check_counts_only_if_it_has_found_no_obstacle(cluster, early, sho
 
     with Tasks("test") as tasks, mock.patch.object(lock, "check_lock", side_effect=[early, LATER]):
         service = Planning(mock.Mock(tasks=tasks), LOCK, mock.Mock())
-        service._check_lock_early(plan)
+        service._check_lock_early(plan.id)
 
         assert service._check_lock(plan, LOCK) == shown

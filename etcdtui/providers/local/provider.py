@@ -110,9 +110,8 @@ class LocalProvider(Provider, Observer):
             running_settings=settings.running_settings,
             try_settings=settings.try_settings,
             inspect_data=self.data.inspect_data,
-            comebacks=lambda names, state: read_comebacks(
-                self, names, state, start_obstacle=self._start_obstacle
-            ),
+            start_obstacle=self._start_obstacle,
+            comebacks=lambda names, state: read_comebacks(self, names, state),
         )
         self._tasks = IoTasks(self.name)
         self._site = f"{this_machine()} {self.directory.resolve()}"

@@ -1,6 +1,6 @@
 """Reads the facts for `Inspector.comebacks` on hosts and in local clusters, all at once."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from functools import partial
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
@@ -13,13 +13,8 @@ from etcdtui.providers.base import Provider
 from etcdtui.providers.settings.facts import READ_TIMEOUT, read_file_facts, tls_urls
 
 
-def read_comebacks(
-    provider: Provider,
-    names: Sequence[str],
-    state: ClusterState,
-    start_obstacle: Callable[[str], str] | None = None,
-) -> Mapping[str, Comeback]:
-    start_obstacle = start_obstacle or provider.inspector.start_obstacle or (lambda _: "")
+def read_comebacks(provider: Provider, names: Sequence[str], state: ClusterState) -> Mapping[str, Comeback]:
+    start_obstacle = provider.inspector.start_obstacle or (lambda _: "")
     storage = provider.inspector.node_storage or (lambda _: NodeStorage())
 
     answers: dict[str, Comeback] = {}

@@ -48,8 +48,8 @@ from etcdtui.providers.ssh.stopped.background import StoppedMembers
 from etcdtui.tasks import Tasks
 lazy from etcdtui.model.findings.hosts import drift
 lazy from etcdtui.providers.certs.layout import TlsLayout
-lazy from etcdtui.providers.settings.comebacks import read_comebacks
 lazy from etcdtui.providers.offline.boot import BootSite
+lazy from etcdtui.providers.settings.comebacks import read_comebacks
 lazy from etcdtui.providers.ssh import peers, this_host
 lazy from etcdtui.providers.ssh.connection.connection import Connection
 lazy from etcdtui.providers.ssh.connection.local import LocalConnection

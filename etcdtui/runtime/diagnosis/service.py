@@ -20,7 +20,7 @@ from etcdtui.model.findings.steps import with_step
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
 from etcdtui.model.observed.evidence import Evidence
 from etcdtui.model.observed.facts import CertificateFact, ClusterFacts
-from etcdtui.providers.moment import end_moment, one_moment
+from etcdtui.providers.survey import Surveys
 from etcdtui.runtime.diagnosis import health
 from etcdtui.runtime.diagnosis.earlier_traffic import watch_refusals, with_earlier_traffic
 from etcdtui.runtime.diagnosis.evidence import collect
@@ -41,6 +41,7 @@ from etcdtui.runtime.diagnosis.watching import (
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.runtime.polling.planned_work import with_known_stops
 from etcdtui.runtime.polling.poller import Poller
+from etcdtui.runtime.surveys import survey_for_diagnosis, survey_for_remedies
 from etcdtui.tasks import Tasks
 
 
@@ -122,8 +123,7 @@ class DiagnosisService:
             self._preview_health(on_result)
 
         def examine(early: EarlyResults | None) -> HealthReport:
-            with one_moment():
-                return self._examine(on_result or bool, on_findings, early, compare_data=compare_data)
+            return self._examine(on_result or bool, on_findings, early, compare_data=compare_data)
 
         timeout = self._session.settled().timeout
         early = read_while_watching(self._session, self._read_facts, watch_until)
@@ -165,13 +165,15 @@ class DiagnosisService:
         state = with_known_stops(self._session.settled(), self._session.state())
         if self._remedies is not None:
             self._remedies.plan_again(state)
+        surveys: Surveys = {}
         # The sources read the data again.
         state = replace(state, damaged_data=())
         if early is not None and early.outline == outline(state):
             facts = early.facts
             evidence = early.evidence
         else:
-            state, facts = self._read_data_and_facts(state)
+            surveys = survey_for_diagnosis(self._session.provider, state)
+            state, facts = self._read_data_and_facts(state, surveys)
             evidence = None
         state = with_earlier_traffic(
             replace(state, facts=facts.condensed(time.time())), self._session.profile
@@ -189,34 +191,36 @@ class DiagnosisService:
                 with_hashes=compare_data,
                 evidence=evidence,
                 killed=killed,
+                surveys=surveys,
                 work=read_own_work(self._plans_dir(), state),
             )
 
         report = examine(state, evidence)
         if corrected := with_crashes(self._session, state):
-            end_moment()
             state = corrected
+            surveys = survey_for_remedies(self._session.provider, state)
             report = examine(corrected)
         on_findings(_without_fixes(report.findings))
 
         planned = self.plan_remedies(
-            with_clients(self._session, state, report.findings), state, report.changed_at
+            with_clients(self._session, state, report.findings), state, report.changed_at, surveys
         )
         return replace(report, findings=without_conflicts(planned), measures=tuple(state.measures.values()))
 
-    def _read_data_and_facts(self, state: ClusterState) -> tuple[ClusterState, ClusterFacts]:
+    def _read_data_and_facts(
+        self, state: ClusterState, surveys: Surveys
+    ) -> tuple[ClusterState, ClusterFacts]:
         unlocked_nodes = self._session.provider.inspector.unlocked_nodes
         unlocked_before = unlocked_nodes()
         with closing(Tasks("")) as tasks:
-            checking = tasks.submit("data", partial(self._session.check_data, state, "thorough"))
-            facts = self._read_facts(state)
+            checking = tasks.submit("data", partial(self._session.check_data, state, "thorough", surveys))
+            facts = self._read_facts(state, surveys)
             state = checking.result()
 
         # The check of the data may have asked for the sudo password. Otherwise a read would fail again.
         has_failed = any(read_error(replace(state, facts=facts), row) for row in state.rows)
         if has_failed and unlocked_nodes() - unlocked_before:
-            end_moment()
-            facts = self._read_facts(state)
+            facts = self._read_facts(state, surveys)
         return state, facts
 
     def read_clues(self, state: ClusterState, findings: Sequence[Finding]) -> tuple[Clue, ...]:
@@ -226,15 +230,21 @@ class DiagnosisService:
         evidence = collect(self._session, state, facts)
         return clues_of(state, facts, evidence, findings, work, self._session.team.of_colleagues())
 
-    def _read_facts(self, state: ClusterState) -> ClusterFacts:
-        return self._facts.read(replace(state, rows=distinct_rows(state)), state.scaled(FACTS_TIMEOUT))
+    def _read_facts(self, state: ClusterState, surveys: Surveys | None = None) -> ClusterFacts:
+        return self._facts.read(
+            replace(state, rows=distinct_rows(state)), state.scaled(FACTS_TIMEOUT), surveys
+        )
 
     def compare_data(self) -> Finding:
         """Compare the data of all voters. This reads their whole databases."""
         return self.plan_remedies([compare_data(self._session)], self._session.state())[0]
 
     def plan_remedies(
-        self, findings: Sequence[Finding], state: ClusterState, changed_at: float = 0.0
+        self,
+        findings: Sequence[Finding],
+        state: ClusterState,
+        changed_at: float = 0.0,
+        surveys: Surveys | None = None,
     ) -> tuple[Finding, ...]:
         """Return the findings, each with the first remedy that can be planned now, or with none.
 
@@ -243,9 +253,11 @@ class DiagnosisService:
         """
         if not any(finding.remedies or with_step(finding).manual for finding in findings):
             return tuple(findings)
-        return self._remedy_planner(state, changed_at).choose_all(findings)
+        return self._remedy_planner(state, changed_at, surveys).choose_all(findings)
 
-    def _remedy_planner(self, state: ClusterState, changed_at: float = 0.0) -> RemedyPlanner:
+    def _remedy_planner(
+        self, state: ClusterState, changed_at: float = 0.0, surveys: Surveys | None = None
+    ) -> RemedyPlanner:
         session = self._session
         failed = read_failed_fixes(self._plans_dir(), state, changed_at)
         return RemedyPlanner(
@@ -254,4 +266,5 @@ class DiagnosisService:
             session.snapshots,
             read_only=session.changes_forbidden,
             failed=failed,
+            surveys=survey_for_remedies(session.provider, state) if surveys is None else surveys,
         )

@@ -42,6 +42,7 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.ops.shared.maintenance.compare import hash_data
 from etcdtui.ops.shared.nodes.data_checks import check_start
 from etcdtui.providers.offline.data_dir import DataDamaged
+from etcdtui.providers.survey import Surveys, surveyed
 from etcdtui.runtime.diagnosis import held_before, slow_clients
 from etcdtui.runtime.diagnosis.evidence import collect
 from etcdtui.runtime.diagnosis.floods import find_flood
@@ -78,6 +79,8 @@ class FactSource(NamedTuple):
     """Takes the session, the state and, with `per_row`, a row. May block and raise EtcdtuiError."""
     per_row: bool = True
     timeout: float = DIAGNOSIS_TIMEOUT
+    takes_surveys: bool = False
+    """Whether `read` gets them as a last argument."""
 
 
 def investigate(
@@ -90,6 +93,7 @@ def investigate(
     evidence: Evidence | None = None,
     killed: Mapping[str, float] | None = None,
     work: Sequence[OwnWork] = (),
+    surveys: Surveys | None = None,
 ) -> HealthReport:
     """Check the health and probe the nodes at the same time, then find the root causes.
 
@@ -101,7 +105,7 @@ def investigate(
     probing = session.tasks.submit("evidence", lambda: evidence or collect(session, state, facts))
     colleagues = session.tasks.submit("team history", session.team.of_colleagues)
     report = check_health()
-    findings = complete(session, state, report, with_hashes=with_hashes)
+    findings = complete(session, state, report, with_hashes=with_hashes, surveys=surveys)
     futures.wait([probing])
     if session.tasks.closed.is_set():
         # Reads that the close has cut short say nothing about the cluster.
@@ -143,10 +147,15 @@ def with_crashes(session: OpenCluster, state: ClusterState) -> ClusterState | No
 
 
 def complete(
-    session: OpenCluster, state: ClusterState, report: HealthReport, *, with_hashes: bool = False
+    session: OpenCluster,
+    state: ClusterState,
+    report: HealthReport,
+    *,
+    with_hashes: bool = False,
+    surveys: Surveys | None = None,
 ) -> tuple[Finding, ...]:
     """Return the findings of a health report plus the findings of all sources."""
-    findings = startup.without_repetitions([*report.findings, *gather(session, state)])
+    findings = startup.without_repetitions([*report.findings, *gather(session, state, surveys)])
     if with_hashes or any(alarm.kind == "CORRUPT" for alarm in state.alarms or ()):
         findings = consistency.add_hashes(findings, compare_data(session), is_requested=with_hashes)
     if state.revision_gaps:
@@ -209,7 +218,7 @@ def _about(name: str, error: str) -> str:
     return f"{name}: {error.removeprefix(f'{name}: ')}"
 
 
-def gather(session: OpenCluster, state: ClusterState) -> tuple[Finding, ...]:
+def gather(session: OpenCluster, state: ClusterState, surveys: Surveys | None = None) -> tuple[Finding, ...]:
     """Run all sources in parallel, each for at most its timeout."""
     jobs = [(source, row) for source in SOURCES for row in (state.rows if source.per_row else (None,))]
     results: dict[int, list[Finding]] = {}
@@ -217,15 +226,15 @@ def gather(session: OpenCluster, state: ClusterState) -> tuple[Finding, ...]:
 
     def run(index: int) -> None:
         source, row = jobs[index]
+        read = partial(source.read, session, state, *([row] if row else []))
         try:
-            results[index] = list(source.read(session, state, *([row] if row else [])))
+            results[index] = list(read(surveys or {}) if source.takes_surveys else read())
         except (EtcdtuiError, OSError) as error:
             errors[index] = str(error)
 
     began = time.monotonic()
     tasks = []
     for index, (source, _) in enumerate(jobs):
-        # With our context, the sources share the reads of this moment.
         tasks.append(session.tasks.spawn(source.check, partial(copy_context().run, run, index)))
     for task, (source, _) in zip(tasks, jobs, strict=True):
         futures.wait([task], max(0.0, began + state.scaled(source.timeout) - time.monotonic()))
@@ -237,7 +246,7 @@ def gather(session: OpenCluster, state: ClusterState) -> tuple[Finding, ...]:
     return tuple(dict.fromkeys(findings))
 
 
-def _data(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterable[Finding]:
+def _data(session: OpenCluster, state: ClusterState, row: EndpointRow, surveys: Surveys) -> Iterable[Finding]:
     """Check that a stopped node still has its data. Skipped in Kubernetes, where that needs a pod."""
     node = row.node
     stranger = state.members_known and row.member is None
@@ -247,7 +256,7 @@ def _data(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterab
         yield from data_loss.unread_volume(state, row)
         return
     try:
-        check = check_start(session.whole_provider, state, node.name)
+        check = check_start(surveyed(session.whole_provider, surveys), state, node.name)
     except DataDamaged as error:
         yield from startup.explain_damage(state, row, Damage(node.name, error.message, error.is_database))
         return
@@ -379,7 +388,7 @@ SOURCES = (
     FactSource("alerts", _alert_deliveries, per_row=False),
     FactSource("records", _records, per_row=False),
     FactSource("logs", _log, timeout=FACTS_TIMEOUT),
-    FactSource("lost data", _data, timeout=3 * FACTS_TIMEOUT),
+    FactSource("lost data", _data, timeout=3 * FACTS_TIMEOUT, takes_surveys=True),
     FactSource("newer data", find_newer_data, per_row=False, timeout=FACTS_TIMEOUT),
     FactSource("stuck member", _hanging),
     FactSource("stuck member", _stale_term),

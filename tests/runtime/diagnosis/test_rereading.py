@@ -27,12 +27,12 @@ def test_facts_are_read_again_only_if_a_new_password_may_help(error, before, aft
     provider = mock.Mock(hosts=lambda: {"n3": mock.Mock(shell=shell)})
     provider.inspector.unlocked_nodes = SshReading(provider).unlocked_nodes
 
-    def check_data(state, _depth):
+    def check_data(state, *_):
         shell.has_passwordless_root = lambda: after
         return state
 
     service = DiagnosisService(mock.Mock(provider=provider, check_data=check_data), mock.Mock(), mock.Mock())
     facts = ClusterFacts(storage={"n3": NodeStorage(unchecked=error)})
     with mock.patch.object(service, "_read_facts", return_value=facts) as read:
-        service._read_data_and_facts(simple(3, down=(3,)))
+        service._read_data_and_facts(simple(3, down=(3,)), {})
     assert read.call_count == reads
