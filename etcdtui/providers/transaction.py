@@ -20,6 +20,8 @@ class Transaction:
     survey: Callable[..., NodeSurvey | None] = lambda **_: None
     """Takes the survey that follows the change; see `Inspector.survey`."""
     after: NodeSurvey | None = None
+    acted_at: float | None = None
+    """A monotonic time after the change. The polls since then can verify it."""
 
     @property
     def stamp(self) -> Stamp | None:

@@ -262,7 +262,7 @@ class _Steps:
         before = run.state
         try:
             result = self._execution.execute(step)
-            text = verify(run, sanitize(result.text))
+            text = verify(run, sanitize(result.text), self._execution.acted_at())
         except PlanStopped as end:
             self._end_step(end.outcome, end.cause, before)
             raise

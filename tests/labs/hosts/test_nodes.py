@@ -158,6 +158,32 @@ def test_stop_and_start_send_the_commands_that_were_planned_before_the_stop(
         seen.settled()
 
 
+def test_unit_that_has_changed_since_the_review_is_checked_again(
+    lab: Lab, mixed: LabCluster, tmp_path: Path
+) -> None:
+    drop_in = "/run/systemd/system/kvstore.service.d/split.conf"
+    with opened(lab, tmp_path) as seen:
+        seen.settled()
+        plan = seen.session.prepare("restart-node", seen.row("n1"))
+        pid = lab["n1"].run("pgrep", "-x", "etcd")
+        reports = []
+        lab["n1"].write(drop_in, "[Service]\nEnvironment=ETCD_FORCE_NEW_CLUSTER=true\n")
+        try:
+            lab["n1"].run("systemctl", "daemon-reload")
+            result = seen.session.execute(plan, progress=reports.append)
+        finally:
+            lab["n1"].run("rm", drop_in)
+            lab["n1"].run("systemctl", "daemon-reload")
+
+        assert result.outcome is Outcome.REFUSED and "force-new-cluster" in result.message, result.message
+        assert lab["n1"].run("pgrep", "-x", "etcd") == pid
+
+        reports.clear()
+        plan = seen.session.prepare("restart-node", seen.row("n1"))
+        assert seen.session.execute(plan, progress=reports.append).outcome is Outcome.DONE
+        assert not [report.text for report in reports if report.is_notice]
+
+
 LATE = {
     "/run/systemd/system/late.service": "[Service]\nType=oneshot\nExecStart=/bin/sleep 4\n",
     "/run/systemd/system/kvstore.service.d/late.conf": "[Unit]\nWants=late.service\nAfter=late.service\n",

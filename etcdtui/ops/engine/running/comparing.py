@@ -18,6 +18,8 @@ class Comparisons:
     def __init__(self, run: Run, reviewed: Surveys) -> None:
         self._run = run
         self._surveys = dict(reviewed)
+        self.acted_at: dict[int, float | None] = {}
+        """`Transaction.acted_at`, by the index of its step."""
 
     def renew(self, step: Step) -> None:
         """Survey a node that has changed. Its checks follow, so that a further change is noticed too."""
@@ -45,6 +47,7 @@ class Comparisons:
         transaction = Transaction(comparable, partial(survey, step.node, sections))
         with within(transaction):
             yield
+        self.acted_at[index] = transaction.acted_at
         if transaction.after is not None and starts_next:
             self._surveys[step.node] = transaction.after
 

@@ -97,6 +97,10 @@ class Execution:
         """Return whether the current step has already run as the companion of an earlier one."""
         return self._run.index in self._ahead
 
+    def acted_at(self) -> float | None:
+        """Return a time since which the polls show the current step's change, if its executor knows one."""
+        return self._comparisons.acted_at.get(self._run.index)
+
     def begin(self) -> None:
         """From now on, a lost connection may have interrupted the current step."""
         self._losses_before = self._run.link.losses

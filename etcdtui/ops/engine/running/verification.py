@@ -19,11 +19,12 @@ from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.ops.engine.waiting import WaitEnd, wait_for
 
 
-def verify(run: Run, did: str) -> str:
+def verify(run: Run, did: str, not_before: float | None) -> str:
     """Evaluate the current step's verification until it succeeds, fails permanently or times out.
 
     Args:
         did: the text of the executor's result.
+        not_before: the time from which polls count for the first evaluation. None asks for a new one.
     """
     step = run.step
     if (check := step.verify) is None:
@@ -32,7 +33,6 @@ def verify(run: Run, did: str) -> str:
 
     # A wait has changed nothing since the poll for its guards.
     reuses_poll = isinstance(step.args, Wait) and can_share(run.context, run.state)
-    not_before: float | None = None
 
     def pause(seconds: float) -> None:
         """A pause ends early because a poll has shown a change, so that poll is the one to judge."""

@@ -275,7 +275,9 @@ class Host:
         self.last_process = LastProcess()
         """The inventory gives it a file."""
         self.on_start: Callable[[], None] = lambda: None
-        """Called when a probe finds that etcd has started. It must not block."""
+        """Causes a poll, because etcd has started, or a step has ended it. It must not block."""
+        self.acted_at = -math.inf
+        """The monotonic time at which a step was last known to have started or ended etcd."""
         self.answered = threading.Event()
         """Set whenever its etcd answers a request."""
         self.unsearched = "the host was not searched"

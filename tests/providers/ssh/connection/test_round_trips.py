@@ -7,7 +7,7 @@ import pytest
 from paramiko.common import MSG_CHANNEL_DATA, MSG_CHANNEL_OPEN, MSG_SERVICE_REQUEST, MSG_USERAUTH_REQUEST
 from paramiko.packet import Packetizer
 
-from etcdtui.providers.ssh.connection.commands.shell import Shell, ShellWatch
+from etcdtui.providers.ssh.connection.commands.shell import Shell, ShellWatch, watching_output
 from etcdtui.providers.ssh.connection.commands.sudo import Root
 from etcdtui.providers.ssh.provider import SshProvider
 from tests.support.sshd import profile_of, sshds
@@ -121,16 +121,9 @@ def test_series_works_without_room_for_a_second_session(tmp_path):
             assert [host.shell.run(["echo", word]).text for word in "abc"] == ["a\n", "b\n", "c\n"]
 
 
-def test_early_session_outlasts_a_series_and_is_closed_if_unused(server, sent):
-    with closing(SshProvider(profile_of(server, server.root))) as provider:
+def test_first_output_is_passed_on_while_its_command_runs(server, tmp_path):
+    seen = tmp_path / "seen"
+    argv = ["sh", "-c", 'echo early; until [ -s "$0" ]; do sleep 0.02; done; cat "$0"', str(seen)]
+    with closing(SshProvider(profile_of(server, server.root))) as provider, watching_output(seen.write_bytes):
         (host,) = provider.hosts().values()
-        with host.shell.early_session():
-            wait_until(lambda: sent.count(MSG_CHANNEL_OPEN) == 1, "the session is open")
-            with host.shell.series():
-                pass
-            assert host.shell.run(["echo", "a"]).text == "a\n"
-        assert sent.count(MSG_CHANNEL_OPEN) == 1
-
-        with host.shell.early_session():
-            wait_until(lambda: sent.count(MSG_CHANNEL_OPEN) == 2, "another session is open")
-        wait_until(lambda: server.log.count("Close session") == 2, "both sessions are closed")
+        assert host.shell.run(argv, timeout=30).text == "early\nearly\n"

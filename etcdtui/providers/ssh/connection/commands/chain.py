@@ -8,7 +8,7 @@ from typing import NamedTuple
 from etcdtui.errors import EtcdtuiError, NodeError
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.commands.result import CommandResult
-from etcdtui.providers.ssh.connection.commands.shell import HostCommand, checked
+from etcdtui.providers.ssh.connection.commands.shell import HostCommand, checked, watching_output
 
 _CHAIN = Script(script_file(__name__, "chain.sh"))
 _DONE = b"done\n"
@@ -22,10 +22,15 @@ class Link(NamedTuple):
 
 
 class Chain:
-    """Commands that all run with the privilege of the first."""
+    """Commands that all run with the privilege of the first.
 
-    def __init__(self, links: Sequence[Link]) -> None:
+    Args:
+        on_done: may be called once they have succeeded, while the read that follows them still runs.
+    """
+
+    def __init__(self, links: Sequence[Link], on_done: Callable[[], None] = lambda: None) -> None:
         self._links = links
+        self._on_done = on_done
         self.is_done = False
         """Whether all commands are known to have succeeded."""
 
@@ -42,7 +47,8 @@ class Chain:
         timeout += sum(command.timeout for command in commands)
 
         whole = replace(commands[0], argv=script(_CHAIN, *words, "0", *then), stdin=inputs + stdin)
-        result = replace(whole, timeout=timeout).call()
+        with watching_output(self._note_output):
+            result = replace(whole, timeout=timeout).call()
         if result.out.startswith(_DONE):
             self.is_done = True
             return replace(result, out=result.out.removeprefix(_DONE))
@@ -52,6 +58,10 @@ class Chain:
             raise failed.error(result)
         checked(replace(result, out=b""), whole.shell.name)
         raise NodeError(f"{whole.shell.name}: its shell has not run the command")
+
+    def _note_output(self, first: bytes) -> None:
+        if first.startswith(_DONE):
+            self._on_done()
 
 
 def _one_line(text: bytes) -> bytes:

@@ -6,6 +6,7 @@ import threading
 import time
 from collections.abc import Callable, Generator, Iterator, Sequence
 from concurrent.futures import Future
+from contextvars import ContextVar
 from dataclasses import dataclass, field
 from functools import partial
 
@@ -150,8 +151,19 @@ class _Series(threading.local):
 
     is_active = False
     next_session: Future[paramiko.Channel] | None = None
-    early_session: Future[paramiko.Channel] | None = None
-    """See `Shell.early_session`. Unlike `next_session`, it outlasts the series of a probe."""
+
+
+_on_output = ContextVar[Callable[[bytes], None] | None]("on_output", default=None)
+
+
+@contextlib.contextmanager
+def watching_output(callback: Callable[[bytes], None]) -> Iterator[None]:
+    """Within the block, pass on the first output of each command as soon as it arrives."""
+    token = _on_output.set(callback)
+    try:
+        yield
+    finally:
+        _on_output.reset(token)
 
 
 class Shell:
@@ -201,21 +213,6 @@ class Shell:
                 series.next_session = None
                 close_when_done(unused)
 
-    @contextlib.contextmanager
-    def early_session(self) -> Iterator[None]:
-        """Open the session for the block's first command now.
-
-        If that command is a change, a probe must come just before it, to show that the connection is alive.
-        """
-        series = self._series
-        series.early_session = self._prepare_session(TIMEOUT)
-        try:
-            yield
-        finally:
-            if (unused := series.early_session) is not None:
-                series.early_session = None
-                close_when_done(unused)
-
     def _prepare_session(self, timeout: float) -> Future[paramiko.Channel] | None:
         connection = self.connection
         if connection.is_local:
@@ -226,11 +223,7 @@ class Shell:
         """Return the session for a command. Raises ProviderError."""
         series = self._series
         connection = self.connection
-        prepared: Future[paramiko.Channel] | None
-        if series.early_session is not None:
-            prepared, series.early_session = series.early_session, None
-        else:
-            prepared, series.next_session = series.next_session, None
+        prepared, series.next_session = series.next_session, None
         # It fails, for example, if sshd's MaxSessions is reached.
         channel = (
             prepared.result() if prepared and not (prepared.cancelled() or prepared.exception()) else None
@@ -273,7 +266,7 @@ class Shell:
             channel.settimeout(max(0.1, deadline - time.monotonic()))
             channel.sendall(stdin)
             channel.shutdown_write()
-            out = _read_all(stdout, channel, deadline, label)
+            out = _read_all(stdout, channel, deadline, label, _on_output.get())
             err = _read_all(stderr, channel, deadline, label)
             if not channel.status_event.wait(max(0.0, deadline - time.monotonic())):
                 raise TimeoutError
@@ -441,7 +434,11 @@ def _channel_errors() -> tuple[type[Exception], ...]:
 
 
 def _read_all(
-    receive: Callable[[int], bytes], channel: paramiko.Channel, deadline: float, command: str
+    receive: Callable[[int], bytes],
+    channel: paramiko.Channel,
+    deadline: float,
+    command: str,
+    on_first: Callable[[bytes], None] | None = None,
 ) -> bytes:
     """Read a command's output until EOF. Raises TimeoutError at the deadline, even while output arrives."""
     parts: list[bytes] = []
@@ -451,6 +448,8 @@ def _read_all(
         data = receive(65536)
         if not data:
             return b"".join(parts)
+        if on_first is not None and not parts:
+            on_first(data)
         size += len(data)
         if size > MAX_OUTPUT:
             raise CommandLost(command, f" printed more than {MAX_OUTPUT >> 20} MiB", "check the host")

@@ -1,6 +1,7 @@
 """Starts or ends etcd with one script, which compares, acts, waits for the event, and surveys the host."""
 
 import contextlib
+import time
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 
@@ -47,8 +48,12 @@ def _change(host: Host, what: str, links: Sequence[Link], timeout: float, event:
     for group in earlier:
         Chain(group).send()
 
+    def poll_beside_survey() -> None:
+        host.acted_at = transaction.acted_at = time.monotonic()
+        host.on_start()
+
     wait = HostCommand(shell, script(_WAIT, str(round(timeout * 100)), *event), timeout=timeout + TIMEOUT)
-    chain = Chain([*last, Link(wait)])
+    chain = Chain([*last, Link(wait)], poll_beside_survey)
     try:
         if shell.root is Root.IS or needs_sudo(last[0]) == shell.has_passwordless_root():
             transaction.after = transaction.survey(send=chain.send, expects_exit=event[0] == "exit")
