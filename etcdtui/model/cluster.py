@@ -111,6 +111,11 @@ class RunState(StrEnum):
     UNKNOWN = "unknown"
 
     @property
+    def phrase(self) -> str:
+        """The words after a node's name, such as ``is stopped``."""
+        return "has failed" if self is RunState.FAILED else f"is {self}"
+
+    @property
     def has_process(self) -> bool:
         """Whether the etcd process exists and uses its data directory, even if it is frozen."""
         return self in (RunState.RUNNING, RunState.STARTING, RunState.FROZEN)

@@ -411,12 +411,11 @@ def nodes(state: ClusterState) -> Iterator[Finding]:
         if node.is_new:
             yield not_checked("nodes", f"{names([row])} is starting, and is not in the member list yet")
             continue
-        condition = "has failed" if node.run_state is RunState.FAILED else f"is {node.run_state}"
         is_named = any(member.name == node.name for member in state.members)
         mismatch = "does not match the member of that name" if is_named else "is not in the member list"
         yield warning(
             Code.NODE_WITHOUT_MEMBER,
-            f"{names([row])} {condition} and {mismatch}",
+            f"{names([row])} {node.run_state.phrase} and {mismatch}",
             *to_use_nodes(state, row).remedies,
             row=row,
             manual="add a new member on this node, or remove the node",

@@ -165,7 +165,7 @@ def _nodes(now: float, old: ClusterState, new: ClusterState) -> list[Event]:
             continue
         bad = node.run_state in (RunState.FAILED, RunState.FROZEN)
         detail = f" ({sanitize(node.detail)})" if node.detail not in ("", node.run_state.value) else ""
-        text = f"node {sanitize(node.name)} is {node.run_state.value}{detail}"
+        text = f"node {sanitize(node.name)} {node.run_state.phrase}{detail}"
         out.append(Event(now, "node", Severity.WARNING if bad else Severity.OK, text))
     return out
 

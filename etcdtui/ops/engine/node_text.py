@@ -10,5 +10,5 @@ def node_detail(node: Node) -> str:
 
 
 def describe_node(node: Node) -> str:
-    """Describe a node's state, for example ``n1 is failed (exited with 1)``."""
-    return f"{sanitize(node.name)} is {node.run_state}{node_detail(node)}"
+    """Describe a node's state, for example ``n1 has failed (exited with 1)``."""
+    return f"{sanitize(node.name)} {node.run_state.phrase}{node_detail(node)}"

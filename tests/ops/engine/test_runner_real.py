@@ -274,7 +274,7 @@ def test_start_fails_early_if_the_process_exits_immediately(lab: Lab) -> None:
     lab.proc("n1").argv.append("--no-such-flag")
     result = lab.do("start-node", "n1")
     assert result.outcome is Outcome.FAILED
-    assert "n1 is failed" in result.message
+    assert "n1 has failed" in result.message
 
 
 @pytest.mark.slow

@@ -117,7 +117,7 @@ MOMENTS: dict[str, tuple[Script, Outcome, str, list[str], str]] = {
     ),
     "the node fails again at once": (
         lambda c, stop: c.on("node.start done", lambda: c.crash(2)),
-        FAILED, "done failed", [STOP, START], "n2 is failed",
+        FAILED, "done failed", [STOP, START], "n2 has failed",
     ),
     "the node never responds": (
         lambda c, stop: c.on("node.start done", lambda: c.crash(2, RunState.RUNNING)),

@@ -156,7 +156,7 @@ def _absence(row: EndpointRow) -> tuple[Layer, str] | None:
     if row.node.unreachable:
         return Layer.HOST, row.node.detail
     has_no_process = not is_running(row) and (row.node.run_state.has_process or row.node.run_state.has_ended)
-    return (Layer.PROCESS, f"etcd is {row.node.run_state}") if has_no_process else None
+    return (Layer.PROCESS, f"etcd {row.node.run_state.phrase}") if has_no_process else None
 
 
 def _peer_link(incident: Incident, source: EndpointRow, target: EndpointRow) -> Link:

@@ -21,7 +21,7 @@ def _nodes_stopped(_args: NodesStopped, state: ClusterState) -> CheckResult:
         return undone
 
     running = (node for node in state.nodes if node.run_state is not RunState.STOPPED)
-    left = [f"{sanitize(node.name)} is {node.run_state}" for node in running]
+    left = [f"{sanitize(node.name)} {node.run_state.phrase}" for node in running]
     left += [f"{sanitize(row.name)} still answers" for row in state.rows if row.reading.answered]
     return CheckResult(not left, ", ".join(left) or f"{count_are(len(state.nodes), 'node')} stopped")
 
@@ -30,7 +30,7 @@ def _nodes_stopped(_args: NodesStopped, state: ClusterState) -> CheckResult:
 def _nodes_run(args: NodesRunning, state: ClusterState) -> CheckResult:
     states = {node.name: node.run_state for node in state.nodes}
     wanted = [(sanitize(name), states.get(name, RunState.UNKNOWN)) for name in args.nodes]
-    left = [f"{name} is {run_state}" for name, run_state in wanted if run_state is not RunState.RUNNING]
+    left = [f"{name} {run_state.phrase}" for name, run_state in wanted if run_state is not RunState.RUNNING]
     if left:
         return CheckResult(done=False, text=", ".join(left), stable_for=0.0)
 
@@ -55,7 +55,7 @@ def _alone(args: ServesAlone, state: ClusterState) -> CheckResult:
     row = state.row_of_node(args.node)
     node = row.node if row is not None and not row.reading.answered else None
     if node is not None and node.run_state.has_ended:
-        text = f"{sanitize(node.name)} is {node.run_state}: {sanitize(node.detail)}"
+        text = f"{sanitize(node.name)} {node.run_state.phrase}: {sanitize(node.detail)}"
         return CheckResult(done=False, text=text, lost=True, stable_for=3.0)
 
     if row is None or not row.reading.answered:

@@ -106,7 +106,7 @@ MOMENTS: dict[str, tuple[str, str, Script, Outcome, list[str], str]] = {
     ),
     "the node fails before the promotion": (
         "add-member", "", lambda c: c.on("node.start done", lambda: c.crash(51)),
-        FAILED, ADD[:3], "n51 is failed",
+        FAILED, ADD[:3], "n51 has failed",
     ),
     "the member has just started": (
         "add-member", "", lambda c: c.crash(3).wait(1).recover(3), DONE, ADD, SAME,

@@ -68,7 +68,7 @@ def running(*names: str) -> CheckArgs:
     [
         (check_args("nodes-stopped"), DOWN, (True, False, 0), "3 nodes are stopped"),
         (check_args("nodes-stopped"), with_node(DOWN, 2, run_state=FAILED),
-         (False, False, 0), "n2 is failed"),
+         (False, False, 0), "n2 has failed"),
         (check_args("nodes-stopped"), with_node(seen(3, down=(1, 2)), 3, run_state=STOPPED),
          (False, False, 0), "n3 still answers"),
         (running("n1", "n2"), seen(3), (True, False, 1), "2 nodes run"),
@@ -85,7 +85,7 @@ def running(*names: str) -> CheckArgs:
         (check_args("alone", node="n1"), seen(3), (False, False, 0), "the member list still has 3 members"),
         (check_args("alone", node="n1"), seen(1, denied=(1,)), (False, False, 0), "n1 does not answer yet:"),
         (check_args("alone", node="n1"), with_node(DOWN, 1, run_state=FAILED, detail="exited with 2"),
-         (False, True, 3), "n1 is failed: exited with 2"),
+         (False, True, 3), "n1 has failed: exited with 2"),
         # The node was started externally, and the provider has not noticed yet.
         (check_args("alone", node="n1"), with_node(ALONE, 1, run_state=STOPPED), (True, False, 0), "n1 is"),
         (check_args("alone", node="n7"), ALONE, (False, False, 0), "n7 does not answer yet"),
