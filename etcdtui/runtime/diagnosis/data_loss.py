@@ -93,7 +93,9 @@ class DataLossWatcher:
             return
         rows = [(row.key, row.reading.answered, row.node and row.node.run_state) for row in state.rows]
         plans = {record.plan for record in (*state.unfinished, *state.outdated_records)}
-        outline = rows, state.leadership, bool(state.revision_gaps), state.history[:1], plans
+        # The status of a stopped node changes when its data directory disappears.
+        stopped = [node.detail for node in state.nodes if node.run_state is RunState.STOPPED]
+        outline = rows, stopped, state.leadership, bool(state.revision_gaps), state.history[:1], plans
         if outline != self._outline or state.taken_at >= self._due_at:
             self._state, self._outline, self._due_at = state, outline, state.taken_at + CHECK_INTERVAL
             self._worker.wake(again=True)
@@ -154,6 +156,9 @@ class DataLossWatcher:
         stopped = {node.name for node in evidence.state.nodes if node.run_state.has_ended}
         unread = stopped.intersection(self.emptied_nodes or (), evidence.unread)
         names = evidence.emptied()
+        if stopped and not self._provider.observer.is_remote:
+            # No poll shows that local data was deleted, and reading it again costs nothing.
+            self._retry_soon()
         if not (names or unread):
             return frozenset()
         # No poll shows that the operator has put the data back.
