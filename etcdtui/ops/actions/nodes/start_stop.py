@@ -111,11 +111,17 @@ def budget_note(state: ClusterState, row: EndpointRow, then: str = "then") -> No
 
 
 def _start_again(state: ClusterState, stopping: Iterable[Node]) -> Note:
-    """Suggest the command that starts these nodes and any other stopped nodes."""
-    names = {*(node.name for node in stopping), *stopped_nodes(state)}
-    is_one = len(names) == 1 and is_plain_word(min(names))
-    command = Command.action("start", min(names)) if is_one else Command("start-all")
-    return suggestion("start it again" if is_one else "start them again", command, topic=Topic.START_AGAIN)
+    """Suggest the command that starts these nodes, and any other stopped members."""
+    node, *more = stopping
+    others = (state.row_of_node(name) for name in stopped_nodes(state) if name != node.name)
+    if more or any(row is None or row.member is not None or not state.members_known for row in others):
+        text = "start them again" if more else "start it and the other stopped members"
+        return suggestion(text, Command("start-all"), topic=Topic.START_AGAIN)
+
+    # The review has used the member's name. A command accepts it if the host's own settings have it.
+    name = node.member_name if node.member_name in node.other_names else node.name
+    command = Command.action("start", name) if is_plain_word(name) else Command("start-all")
+    return suggestion("start it again", command, topic=Topic.START_AGAIN)
 
 
 def start_sentence(state: ClusterState, starting: list[Node]) -> str:

@@ -8,6 +8,7 @@ import pytest
 
 from etcdtui.errors import NotOffered, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Reading, RunState
+from etcdtui.model.notes import Topic
 from etcdtui.ops.engine.action import Request, Scope
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.plan import Plan, Step
@@ -189,3 +190,22 @@ def test_control_characters_in_names_are_sanitized() -> None:
     evil = replace(row, member=replace(row.member, name="\x1b[31mx"), node=replace(row.node, detail="\x07"))
     plan = BY_ID["stop-node"].plan(Request(snapshot, PlanningProvider(), evil, {}, "p1"))
     assert not any(ord(c) < 32 for text in (plan.title, *note_lines(plan)) for c in text)
+
+
+FREE_HOST = node(9, RunState.STOPPED)
+ALIASED = replace(node(1), name="etcd-a", other_names=("n1",))
+
+
+@pytest.mark.parametrize(
+    ("nodes", "advice"),
+    [
+        ((node(1), node(2), node(3), FREE_HOST), "start it again: `etcdtui start n1`"),
+        ((ALIASED, node(2), node(3)), "start it again: `etcdtui start n1`"),
+        ((replace(ALIASED, other_names=()), node(2), node(3)), "start it again: `etcdtui start etcd-a`"),
+        (simple(down=(3,)).nodes, "start it and the other stopped members: `etcdtui start-all`"),
+    ],
+)
+def test_advice_after_the_stop_of_one_node(nodes, advice):
+    state = picture(simple().members, nodes, {url(n): answer(n) for n in (1, 2, 3)})
+    notes = make("stop-node", state, nodes[0].name).notes
+    assert [note.sentence() for note in notes if note.topic is Topic.START_AGAIN] == [advice]
