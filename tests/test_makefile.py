@@ -1,4 +1,4 @@
-"""Tests `make help`, the setup of the Python environment, and that `make test` has the tests of the guarantees."""
+"""Tests `make help`, the Python environment, and that `make test` has the tests of the guarantees."""
 
 import re
 import shlex

@@ -109,6 +109,11 @@ def name_list(names: Iterable[str]) -> str:
     return ", ".join(map(sanitize, sorted(names, key=natural_order)))
 
 
+def about(name: str, error: str) -> str:
+    """Put a node's name before an error. The errors of a host already begin with it."""
+    return f"{name}: {error.removeprefix(f'{name}: ')}"
+
+
 def _starts_with_plain_word(text: str) -> bool:
     """Return False for an acronym, a product's name, or an identifier such as ``n1`` or ``etcd.conf``."""
     return bool(_PLAIN_WORD.match(text)) and not _PRODUCT.match(text)

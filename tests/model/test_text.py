@@ -1,6 +1,7 @@
 import pytest
 
 from etcdtui.model.text import (
+    about,
     coarse_rtt,
     duration,
     lower_first,
@@ -81,3 +82,8 @@ def test_plain_first_word_changes_its_case(text):
 )
 def test_acronym_or_name_keeps_its_case(text):
     assert lower_first(text) == upper_first(text) == text
+
+
+@pytest.mark.parametrize("error", ["no log file", "n1: no log file"])
+def test_error_about_a_node_names_it_once(error):
+    assert about("n1", error) == "n1: no log file"

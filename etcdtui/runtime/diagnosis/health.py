@@ -19,7 +19,7 @@ from etcdtui.model.findings.versions import merge_known_issues
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
 from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.state.availability import WAITS_FOR_PEERS, Absence, waits_for_peers
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import about, sanitize
 from etcdtui.model.verdict import judge
 from etcdtui.providers.base import Provider
 from etcdtui.tasks import run_all
@@ -78,7 +78,7 @@ def check_endpoints(
         except (ProviderError, ExecTimedOut) as error:
             # The way to the member has failed, which says nothing about the member.
             reason = sanitize(error.message)
-            unreached.append(not_checked("members", f"{row.name}: {reason}"))
+            unreached.append(not_checked("members", about(row.name, reason)))
             result = EndpointHealth(row.endpoint, row.name, None, note=f"not checked: {reason}")
         results[row.endpoint] = result
         on_result(result)

@@ -7,6 +7,7 @@ from etcdtui.model.copies import CopyOutcome
 from etcdtui.model.findings.base import not_checked
 from etcdtui.model.findings.data_loss import newer_data
 from etcdtui.model.health import Finding
+from etcdtui.model.text import about
 from etcdtui.model.unknown import Unknown, split
 from etcdtui.ops.shared.copies.given_up import is_given_up
 from etcdtui.ops.shared.copies.reading import CopyReader
@@ -58,4 +59,4 @@ def _compare(reader: CopyReader, nodes: Sequence[str], archive_id: str = "") -> 
             is_remote=reader.provider.observer.is_remote,
         )
     for name, why in unknown.items():
-        yield not_checked("newer data", f"{name}: {why.reason}")
+        yield not_checked("newer data", about(name, why.reason))

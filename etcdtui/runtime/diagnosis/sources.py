@@ -38,6 +38,7 @@ from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.model.redaction import without_secrets
 from etcdtui.model.state.dependents import Readiness
 from etcdtui.model.state.quorum import cut_off
+from etcdtui.model.text import about
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.shared.maintenance.compare import hash_data
 from etcdtui.ops.shared.nodes.data_checks import check_start
@@ -112,7 +113,7 @@ def investigate(
         raise ProviderError(SESSION_CLOSED)
     nodes = probing.result()
     findings += tuple(
-        not_checked(check, f"{name}: {unknown.reason}")
+        not_checked(check, about(name, unknown.reason))
         for name, node in nodes.items()
         for check, unknown in node.unread.items()
     )
@@ -206,16 +207,11 @@ def find_slow_clients(session: OpenCluster) -> Iterable[Finding]:
             lines += (line for _, line in last_hour(source.log_tail(node, LINES), state.wall_time))
             members += 1
         except (EtcdtuiError, OSError) as error:
-            yield not_checked("clients", _about(node, str(error)))
+            yield not_checked("clients", about(node, str(error)))
     if members:
         groups = slow_clients.top_groups(lines, _MAX_CLIENTS)
         names = slow_clients.resolve(session, state, {group.address for group in groups})
         yield slow_requests([group.describe(names) for group in groups])
-
-
-def _about(name: str, error: str) -> str:
-    """Put a member's name before an error. The errors of a host already begin with it."""
-    return f"{name}: {error.removeprefix(f'{name}: ')}"
 
 
 def gather(session: OpenCluster, state: ClusterState, surveys: Surveys | None = None) -> tuple[Finding, ...]:
@@ -241,7 +237,7 @@ def gather(session: OpenCluster, state: ClusterState, surveys: Surveys | None = 
     findings = []
     for index, (source, row) in enumerate(jobs):
         error = errors.get(index, f"no result within {state.scaled(source.timeout):g} s")
-        skipped = not_checked(source.check, _about(row.name, error) if row else error, row.key if row else "")
+        skipped = not_checked(source.check, about(row.name, error) if row else error, row.key if row else "")
         findings += results.get(index, [skipped])
     return tuple(dict.fromkeys(findings))
 

@@ -97,7 +97,10 @@ def test_own_options_come_first_as_sentences_with_defaults(commands, monkeypatch
         ("frob", "unknown command 'frob' (etcdtui --help-all)"),
         ("snapshot sav", "unknown command 'sav'; did you mean save? (etcdtui snapshot --help)"),
         ("snapshot save --frob", "unrecognized arguments: --frob (etcdtui snapshot save --help)"),
-        ("stop n1 --dryrun", "unrecognized arguments: --dryrun; did you mean --dry-run? (etcdtui stop --help)"),
+        (
+            "stop n1 --dryrun",
+            "unrecognized arguments: --dryrun; did you mean --dry-run? (etcdtui stop --help)",
+        ),
         ("certs --wid", "unrecognized arguments: --wid; did you mean --wide? (etcdtui certs list --help)"),
         (
             "status --endpoint=a:1",

@@ -250,4 +250,4 @@ class Execution:
         node = self._run.state.node(step.node)
         if node is None:
             return ""
-        return f"; {sanitize(node.name)} is {node.run_state} now{node_detail(node)}"
+        return f"; {sanitize(node.name)} {node.run_state.phrase} now{node_detail(node)}"
