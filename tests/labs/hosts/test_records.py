@@ -4,11 +4,14 @@ from pathlib import Path
 
 import pytest
 
+from etcdtui.errors import ProviderError
 from etcdtui.model.state.unfinished import RECORD_NAME, OperationRecord, encode_records
+from etcdtui.providers.offline.boot import boot
 from tests.labs.hosts.clusters import DATA, LabCluster
 from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.opened import Answers, opened
 from tests.support.consoles import cut_off, done, prepare
+from tests.support.waiting import wait_until
 
 pytestmark = [pytest.mark.timeout(240), pytest.mark.long]
 
@@ -64,3 +67,45 @@ def test_stored_plan_removes_a_record_that_needs_the_sudo_password(hosts: Lab, t
     assert len(prompter.prompts) == 1
     for machine in hosts.nodes:
         assert machine.run("find", "/var/lib", "-name", f"*{RECORD_NAME}") == ""
+
+
+def test_account_without_root_reads_the_history_and_a_removed_host_keeps_none(hosts: Lab, tmp_path) -> None:
+    LabCluster(hosts).up()
+    with opened(hosts, tmp_path) as seen:
+        seen.settled()
+        seen.done("restart-node", "n1")
+        seen.done("remove-member", "n3", override="lab")
+    assert hosts["n3"].run("find", "/var/lib", "-name", "*etcdtui-history*") == ""
+
+    with opened(hosts, tmp_path / "other", hosts=("nosudo@n1", "nosudo@n2")) as seen:
+        seen.settled(2)
+        team = seen.session.team.read()
+    assert ([plan.action for plan in team.plans], team.problems) == (["restart-node", "remove-member"], ())
+
+
+def test_snapshot_boots_as_etcds_account_and_a_lost_connection_leaves_nothing(hosts: Lab, tmp_path) -> None:
+    cluster = LabCluster(hosts)
+    cluster.up()
+    cluster.etcdctl(hosts["n1"], "put", "a", "b")
+
+    def work_directory() -> str:
+        return hosts["n2"].run("find", "/var/tmp", "-name", "etcdtui-replay-*", "-printf", "%u %m")
+
+    with opened(hosts, tmp_path) as seen:
+        seen.settled()
+        seen.done("snapshot-save", directory=str(tmp_path / "saved"))
+        (file,) = (tmp_path / "saved").glob("*.db")
+        content = file.read_bytes()
+        site = seen.provider.boot_site("n2")
+        assert boot(site, [content], len(content), 2).keys == 1
+        assert not work_directory()
+
+        def cut_off_halfway():
+            yield content[:1000]
+            assert work_directory() == "etcd 700"
+            seen.provider.close()
+            yield content[1000:]
+
+        with pytest.raises(ProviderError):
+            boot(site, cut_off_halfway(), len(content), 2)
+    wait_until(lambda: not work_directory(), "the directory is removed")

@@ -110,7 +110,8 @@ def test_half_a_restore_survives_a_power_cut(hosts: Lab, tmp_path: Path, way: st
         seen.settled()
         assert colors(seen) == {color}
     for machine in hosts.nodes:
-        assert not machine.run("sh", "-c", f"ls -d {DATA['systemd']}[./]etcdtui-* 2>/dev/null || :")
+        left = machine.run("sh", "-c", f"ls -d {DATA['systemd']}[./]etcdtui-* 2>/dev/null || :").split()
+        assert set(left) <= {f"{DATA['systemd']}.etcdtui-history"}
 
 
 @pytest.mark.long
