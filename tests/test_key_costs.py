@@ -31,16 +31,19 @@ LIMITS = {
     "c": (2, 1, 10, 5, 0),
     "c, stopped": (2, 1, 11, 6, 0),
     "x": (1, 0, 1, 1, 0),
-    "x, y": (1, 0, 4, 6, 8),
+    "x, y": (1, 0, 3, 5, 3),
     "s": (1, 1, 1, 4, 3),
-    "s, y": (3, 2, 8, 6, 10),
-    "r": (2, 1, 4, 3, 2),
-    "r, y": (4, 2, 10, 6, 11),
+    "s, y": (1, 0, 3, 5, 3),
+    "r": (2, 1, 4, 3, 0),
+    "r, y": (2, 1, 4, 5, 4),
 }
 """By `KINDS`. Commands are counted on the member's own host, which gets the most. A probe or an inspection
 is usually a section of one of them.
 
 The round trips in a row are the commands and requests that the key's own thread sends, to any host.
+
+After `y`, the commands are the lock, the search for dependents, and one script for each step. A start
+compares the data with its survey instead of inspecting it; see `test_changed_hosts.py`.
 """
 RETRIES = (1, 1, 2, 4, 6)
 """Allowed beyond the limits: on a busy machine, a file changes while it is read, or a leader is elected."""
@@ -125,7 +128,7 @@ def count_requests(hosts):
 
 @pytest.mark.slow
 @pytest.mark.timeout(400)
-def test_keys_make_few_requests_and_each_start_reads_the_data_again():
+def test_keys_make_few_requests():
     if subprocess.call([*NAMESPACES, "true"]):
         pytest.skip("this account cannot create namespaces")
 
@@ -137,6 +140,7 @@ def test_keys_make_few_requests_and_each_start_reads_the_data_again():
     # Retries are rare, so further reads in several keys are a change of the code.
     costlier = [key for key, limits in LIMITS.items() if sum(counts[key][:2]) > sum(limits[:2])]
     assert len(costlier) <= 1, counts
+    assert sum(counts[key][2] > LIMITS[key][2] for key in ("x, y", "s, y", "r, y")) <= 1, counts
 
     for key in ("s", "s, y", "r", "r, y"):
         expected = [count for count, limit in zip(counts[key], LIMITS[key], strict=True) if limit]

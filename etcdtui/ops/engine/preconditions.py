@@ -280,29 +280,33 @@ class RunningChecks:
         self._facts_of = facts_of
         self._passed_at: dict[Precondition, float | None] = dict.fromkeys(table, reviewed_at)
         self.surveys: Surveys = {}
-        """Those of the review, if this process has made it."""
+        """Those of the review, if this process has made it. Its steps compare their nodes with them."""
+        self.survey_again: Callable[[ClusterState], Surveys] = lambda _state: {}
+        """Repeats the survey of the review."""
 
     def forget(self) -> None:
         """Ask all preconditions again that are due, because a node has changed since they passed."""
         self._passed_at = dict.fromkeys(self._table)
-        self.surveys = {}
 
     def ask_nodes(self, plan: Plan, index: int, state: ClusterState) -> Evaluation:
         """Ask the preconditions that read the nodes and are due before a step."""
         facts = self._facts_before(plan, index, state)
+        asked = [
+            entry
+            for entry in self._table
+            if not entry.is_live and _when_due(entry, facts) and not self._has_just_passed(entry, facts)
+        ]
+        if index == 0 and any(entry.is_slow(facts.provider) for entry in asked):
+            facts = replace(facts, request=facts.request.with_surveys(self.survey_again(state)))
+
         refusals: list[Refusal] = []
         notes: list[Note] = []
-        may_have_read = False
-        for precondition in self._table:
-            due = [] if precondition.is_live else _when_due(precondition, facts)
-            if not due or self._has_just_passed(precondition, facts):
-                continue
-
-            may_have_read |= bool(precondition.needed_by)
-            evaluation = self._attempt(precondition, due)
+        for precondition in asked:
+            evaluation = self._attempt(precondition, _when_due(precondition, facts))
             self._passed_at[precondition] = time.monotonic() if not (index or evaluation.refusals) else None
             refusals += evaluation.refusals
             notes += (note for note in evaluation.notes if note not in plan.notes)
+        may_have_read = any(entry.needed_by for entry in asked)
         return Evaluation(tuple(refusals), tuple(notes), may_have_read=may_have_read)
 
     def ask_live(self, plan: Plan, index: int, state: ClusterState) -> Evaluation:

@@ -288,9 +288,17 @@ class Planning:
                 unreadable_records=unreadable_records(),
             )
 
+        def survey_again(state: ClusterState) -> Surveys:
+            node = state.node(plan.steps[0].node)
+            action = find_action(plan.action)
+            if not surveys or node is None or action is None:
+                return {}
+            return survey_for_review(session.provider, state, node, action.survey)
+
         reviewed_at, surveys = self._reviews.get(plan.id, (None, {}))
         checks = RunningChecks(PRECONDITIONS, facts_of, reviewed_at)
         checks.surveys = surveys
+        checks.survey_again = survey_again
         return checks
 
     def _check_other_console(self, error: EtcdtuiError) -> None:
