@@ -4,6 +4,7 @@ Each kind has a module, and `etcdtui.providers.ssh.host.service.managers` choose
 """
 
 import shlex
+import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, NamedTuple, Protocol
 
@@ -118,6 +119,7 @@ class Manager:
 
     def __init__(self, host: Host) -> None:
         self.host = host
+        self._launched_at = 0.0
 
     def status(self) -> ServiceState:
         """Probe the host."""
@@ -213,6 +215,7 @@ class Manager:
 
     def _launch(self, control: Control, log: ExitLog, wait: Callable[[], ServiceState]) -> str:
         host = self.host
+        self._launched_at = time.monotonic()
         start_etcd(host, control.command, STARTUP_FAILURE_WINDOW)
         with unknown_if_disconnected(host, "the start"):
             state, detail, pid = wait()
@@ -228,7 +231,8 @@ class Manager:
         return NodeError(problem)
 
     def _await_start(self) -> ServiceState:
-        return self._await(self._is_settled, STARTUP_FAILURE_WINDOW)
+        """The host's script has ended its wait early if another etcd has started there."""
+        return self._await(self._is_settled, self._launched_at + STARTUP_FAILURE_WINDOW - time.monotonic())
 
     @staticmethod
     def _is_settled(now: ServiceState) -> bool:
