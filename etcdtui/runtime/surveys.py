@@ -4,7 +4,8 @@ from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.providers.base import Provider
 from etcdtui.providers.progress import report_progress
 from etcdtui.providers.settings.facts import uses_tls
-from etcdtui.providers.survey import FOR_START, Section, Surveys, take_surveys
+from etcdtui.providers.survey import FOR_START, Section, Surveys
+from etcdtui.providers.surveyed import take_surveys
 from etcdtui.runtime.diagnosis.data_loss import will_read_disks
 
 _WITH_CONFIG = Section.SERVICE | Section.CONFIG

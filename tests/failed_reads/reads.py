@@ -195,7 +195,7 @@ class Reads:
 
 def _subject_of(argv):
     """Name a command alike with and without sudo, and each script of sections by its first one."""
-    subject = logged_name(argv).removeprefix("sudo ")
+    subject = logged_name(argv).removeprefix("sudo " if argv[0] == "sudo" else "")
     if "+" in subject:
         return f"the whole script that begins with {subject.partition('+')[0]}"
     if subject == "cat" or subject.startswith("ssh.host.usual_files"):

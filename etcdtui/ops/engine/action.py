@@ -19,7 +19,8 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.executors import Scan
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.providers.base import Provider
-from etcdtui.providers.survey import Section, Surveys, surveyed
+from etcdtui.providers.survey import Section, Surveys
+from etcdtui.providers.surveyed import surveyed
 from etcdtui.user_files import user_path
 
 

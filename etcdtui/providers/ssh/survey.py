@@ -83,7 +83,7 @@ class _Reading:
     def __init__(self, host: EtcdHost, sections: Section) -> None:
         self._host = host
         self._sections = sections
-        self._shell = BatchShell(host.shell)
+        self._shell = BatchShell(host.shell, host.full_probe_timeout)
         self._began = time.time()
         self._data_hints = host.data_dir.hints
         self._probe: ProbeResult | Failure = host.detection.probe or ProbeResult()
@@ -103,7 +103,7 @@ class _Reading:
         first = [*filter(None, [self._stamp]), *host.probe_commands(expects_exit=expects_exit)]
         self._shell.collect(self._readers(self._seen_host()))
         started_at = time.monotonic()
-        self._shell.send(first, host.full_probe_timeout, send)
+        self._shell.send(first, send)
 
         now = host.detection
         has_changed = (now.etcd, now.pid(host.configured)) != (before.etcd, before.pid(host.configured))
@@ -124,6 +124,7 @@ class _Reading:
 
         if Section.DATA in self._sections:
             host.data_dir.hints = seen.data_dir.hints
+            host.data_dir.staged = seen.data_dir.staged and host.data_dir.staged
         if values.pop("tools", None) is not None:
             host.shell.tools = self._shell.tools
         if (servers := values.get("dependents")) is not None and not isinstance(servers, Failure):

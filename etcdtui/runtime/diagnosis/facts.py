@@ -16,7 +16,8 @@ from etcdtui.model.observed.facts import CertificateFact, ClusterFacts, Role
 from etcdtui.model.state.events import Severity
 from etcdtui.model.unknown import ABSENT
 from etcdtui.providers.settings.facts import HANDSHAKE_TIMEOUT, read_facts
-from etcdtui.providers.survey import Surveys, surveyed
+from etcdtui.providers.survey import Surveys
+from etcdtui.providers.surveyed import surveyed
 from etcdtui.runtime.diagnosis.storage import read_storage
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.runtime.worker import Worker

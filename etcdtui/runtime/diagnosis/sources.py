@@ -43,7 +43,8 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.ops.shared.maintenance.compare import hash_data
 from etcdtui.ops.shared.nodes.data_checks import check_start
 from etcdtui.providers.offline.data_dir import DataDamaged
-from etcdtui.providers.survey import Surveys, surveyed
+from etcdtui.providers.survey import Surveys
+from etcdtui.providers.surveyed import surveyed
 from etcdtui.runtime.diagnosis import held_before, slow_clients
 from etcdtui.runtime.diagnosis.evidence import collect
 from etcdtui.runtime.diagnosis.floods import find_flood

@@ -13,7 +13,8 @@ from etcdtui.errors import NodeError
 from etcdtui.providers.offline.data_dir import DataDamaged, StoredData
 from etcdtui.providers.ssh.provider import SshProvider
 from etcdtui.providers.ssh.stopped.last_use import is_fellow_member
-from etcdtui.providers.survey import FOR_RESTART, FOR_START, Failure, Section, surveyed, take_surveys
+from etcdtui.providers.survey import FOR_RESTART, FOR_START, Failure, Section
+from etcdtui.providers.surveyed import surveyed, take_surveys
 from tests.support.etcd import etcdctl, free_ports
 from tests.support.sshd import profile_of, sshds
 from tests.support.tools import etcd

@@ -23,7 +23,7 @@ from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.engine import retry
 from etcdtui.providers.factory import open_provider
 from etcdtui.providers.script import scripts_in
-from etcdtui.providers.ssh.connection.commands import shell, sudo
+from etcdtui.providers.ssh.connection.commands import batch, shell, sudo
 from etcdtui.runtime.diagnosis import health
 from tests.ops.resuming import store_after
 from tests.released.hosts import ADDRESSES, NAMESPACES, isolated
@@ -38,7 +38,7 @@ ERRORS = {
     "missing tool": "echo \"env: '${0##*/}': No such file or directory\" >&2; exit 127",
     "timeout": "",
 }
-OF_DATA = re.compile(r"data_dir|mounts|FULL_PROBE|command cat|^(stat|grep|tr)$")
+OF_DATA = re.compile(r"data_dir|mounts|FULL_PROBE|usual_files|command cat|^(stat|grep|tr)$")
 N1, N2, N3 = ADDRESSES
 
 
@@ -49,6 +49,7 @@ class Faults:
         self.root, self.probes, self.tools = hosts.root, set(), set()
         self._scripts = sorted(scripts_in("etcdtui.providers").items(), key=lambda item: -len(item[1]))
         self._launch = shell.launch
+        self._join = batch.Batch._join
 
     @contextlib.contextmanager
     def session(self, target="", error="", *, read_only=False):
@@ -59,7 +60,7 @@ class Faults:
             (broken / target).write_text(f"#!/bin/sh\n{ERRORS[error]}\n")
             (broken / target).chmod(0o755)
 
-        def launch(channel, argv):
+        def disturbed(argv):
             known = (own for own in self._scripts if any(own[1] in word for word in argv))
             name, text = next(known, (f"the command {argv[0]}", None))
             if not target:
@@ -68,13 +69,26 @@ class Faults:
             elif name == target and error == "timeout":
                 raise TimeoutError
             elif name == target:
-                argv = ["sh", "-c", ERRORS[error]]
-            return self._launch(channel, ["sh", "-c", f'PATH={broken}:$PATH; exec "$@"', "sh", *argv])
+                return "sh", "-c", ERRORS[error]
+            return argv
+
+        def launch(channel, argv):
+            with_tools = ["sh", "-c", f'PATH={broken}:$PATH; exec "$@"', "sh", *disturbed(argv)]
+            return self._launch(channel, with_tools)
+
+        def join(whole, sections, **options):
+            """A section fails alone, unless it hangs."""
+            try:
+                sections = [section._replace(argv=disturbed(section.argv)) for section in sections]
+            except TimeoutError:
+                raise shell.CommandLost(target, " was sent but timed out") from None
+            self._join(whole, sections, **options)
 
         profile = load(self.root / "addresses.yaml").profiles["prod"]
         with (
             mock.patch.object(shell, "launch", launch),
             mock.patch.object(sudo, "launch", launch),
+            mock.patch.object(batch.Batch, "_join", join),
             # Otherwise each diagnosis would redial the stopped members for two seconds.
             mock.patch.object(health, "_REDIAL_INTERVAL", 60),
             mock.patch.object(retry, "GUARD_WAIT", 0),

@@ -8,7 +8,8 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.arguments.nodes import KillNode, StartNode, StopNode
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.engine.running.run import Run
-from etcdtui.providers.survey import Section, Surveys, take_surveys
+from etcdtui.providers.survey import Section, Surveys
+from etcdtui.providers.surveyed import take_surveys
 from etcdtui.providers.transaction import BEFORE_START, Transaction, within
 
 

@@ -17,7 +17,7 @@ from etcdtui.providers.operation import Operation, joined
 from etcdtui.providers.orchestrated import orchestrated
 from etcdtui.providers.parts.nodes import Lifecycle
 from etcdtui.providers.progress import report_progress
-from etcdtui.providers.survey import surveyed, take_surveys
+from etcdtui.providers.surveyed import surveyed, take_surveys
 from etcdtui.providers.transaction import BEFORE_START, current_transaction
 from etcdtui.tasks import on_timeout
 

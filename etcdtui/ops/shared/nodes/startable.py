@@ -12,7 +12,7 @@ from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.shared.nodes.data_checks import StartCheck, check_start
 from etcdtui.providers.base import Provider
 from etcdtui.providers.offline.data_dir import DataDamaged
-from etcdtui.providers.survey import unsurveyed
+from etcdtui.providers.surveyed import unsurveyed
 from etcdtui.tasks import parallel
 
 _READS = 3

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Sequence
 
 from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize
+from etcdtui.providers.preludes import EXISTS
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.commands.batch import Batch, Command, Results
 from etcdtui.providers.ssh.connection.commands.result import CommandResult
@@ -13,8 +14,9 @@ from etcdtui.providers.ssh.connection.hints import Hints
 _MAX_SIZE = 256 * 1024
 _MISSING = 44
 _FILE = Script(
+    EXISTS,
     f"""
-if [ ! -e "$1" ] && [ -x "${{1%/*}}/" ]; then exit {_MISSING}; fi
+! is_absent "$1" || exit {_MISSING}
 [ -f "$1" ] && exec head -c {_MAX_SIZE} < "$1"
 """,
     needs="head",

@@ -157,12 +157,14 @@ def test_files_arrive_whole_or_not_at_all(server, tmp_path):
     for name, content in {**contents, "huge": bytes(300_000)}.items():
         (tmp_path / name).write_bytes(content)
     os.mkfifo(tmp_path / "pipe")
-    names = [*contents, "huge", "pipe", ".", "missing", "no/folder"]
+    (tmp_path / "loop").symlink_to("loop")
+    names = [*contents, "huge", "pipe", ".", "missing", "no/folder", "loop"]
     draw.shuffle(names)
     wanted = [f"{tmp_path}/{name}" for name in names]
     with logged_in(profile_of(server, server.root)) as (_, host):
         files = files_in(run_together(host.shell, list(map(file_command, wanted)), 60), wanted)
-    assert files == {f"{tmp_path}/{name}": content for name, content in {**contents, "missing": None}.items()}
+    expected = {**contents, "missing": None, "no/folder": None}
+    assert files == {f"{tmp_path}/{name}": content for name, content in expected.items()}
 
 
 def test_damaged_or_shared_hint_file_counts_as_empty():

@@ -140,22 +140,25 @@ class BatchShell(Shell):
 
     A reader is a function that changes nothing, and whose commands depend only on earlier results. It is
     interrupted at the first command without a result, and called again after the next script.
+
+    Args:
+        timeout: for each script, in place of the timeouts of its commands.
     """
 
-    def __init__(self, shell: Shell) -> None:
+    def __init__(self, shell: Shell, timeout: float) -> None:
         vars(self).update(vars(shell))
         self.unlock = shell.has_passwordless_root
         self.results: Results = {}
         self._shell = shell
-        self._wanted: dict[Command, float] = {}
-        """The commands for the next script, with their timeouts."""
+        self._timeout = timeout
+        self._wanted: list[Command] = []
         self._rounds = 0
 
     def run(
         self, argv: Sequence[str], *, stdin: bytes = b"", timeout: float = TIMEOUT, secret: bytes = b""
     ) -> CommandResult:
-        del secret
-        return self._answer(Command(tuple(argv), stdin, is_privileged=False), timeout)
+        del timeout, secret
+        return self._answer(Command(tuple(argv), stdin, is_privileged=False))
 
     def sudo(
         self, argv: Sequence[str], *, stdin: bytes = b"", timeout: float = TIMEOUT, ask: bool = True
@@ -164,11 +167,11 @@ class BatchShell(Shell):
         if not self.has_passwordless_root():
             # This raises the reason.
             return self._shell.sudo(argv, stdin=stdin, timeout=timeout, ask=False)
-        return self._answer(Command(tuple(argv), stdin), timeout)
+        return self._answer(Command(tuple(argv), stdin))
 
-    def _answer(self, command: Command, timeout: float) -> CommandResult:
+    def _answer(self, command: Command) -> CommandResult:
         if command not in self.results:
-            self._wanted[command] = timeout
+            self._wanted.append(command)
             if self._rounds < _MAX_ROUNDS:
                 raise _Unanswered
             self.send()
@@ -184,12 +187,12 @@ class BatchShell(Shell):
                 waiting.append(read)
         return waiting
 
-    def send(self, first: Sequence[Command] = (), timeout: float = 0.0, send: Send | None = None) -> None:
+    def send(self, first: Sequence[Command] = (), send: Send | None = None) -> None:
         """Run the commands that the readers wait for. See `run_together`."""
-        wanted, self._wanted = self._wanted, {}
+        commands = list(dict.fromkeys((*first, *self._wanted)))
+        self._wanted = []
         self._rounds += 1
-        commands = list(dict.fromkeys((*first, *wanted)))
-        self.results |= run_together(self._shell, commands, timeout or max(wanted.values()), send)
+        self.results |= run_together(self._shell, commands, self._timeout, send)
 
     def finish(self, readers: Iterable[Callable[[], None]]) -> None:
         """Send scripts until all readers have ended."""
@@ -206,7 +209,7 @@ def read_each[T, R](shell: Shell, read: Callable[[Shell, T], R], items: Sequence
         values[index] = read(shell, items[index])
 
     for indexes in batched(range(len(items)), _MAX_READERS, strict=False):
-        shared = shell if isinstance(shell, BatchShell) else BatchShell(shell)
+        shared = shell if isinstance(shell, BatchShell) else BatchShell(shell, 3 * TIMEOUT)
         readers = [partial(store, shared, index) for index in indexes]
         if shared is not shell:
             shared.finish(readers)
