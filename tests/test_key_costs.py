@@ -28,19 +28,21 @@ from tests.support.waiting import wait_until
 
 KINDS = ("full probes", "inspections", "commands", "requests to etcd", "round trips in a row")
 LIMITS = {
-    "c": (2, 1, 10, 5, 0),
-    "c, stopped": (2, 1, 11, 6, 0),
+    "c": (2, 1, 10, 3, 0),
+    "c, stopped": (2, 1, 11, 4, 0),
     "x": (1, 0, 1, 1, 0),
     "x, y": (1, 0, 3, 5, 3),
-    "s": (1, 1, 1, 4, 3),
+    "s": (1, 1, 1, 2, 1),
     "s, y": (1, 0, 3, 5, 3),
-    "r": (2, 1, 4, 3, 0),
+    "r": (2, 1, 4, 1, 0),
     "r, y": (2, 1, 4, 5, 4),
 }
 """By `KINDS`. Commands are counted on the member's own host, which gets the most. A probe or an inspection
 is usually a section of one of them.
 
 The round trips in a row are the commands and requests that the key's own thread sends, to any host.
+
+A review sends one script. That of `r` adds a trial start, because etcd's file is as young as its process.
 
 After `y`, the commands are the lock, the search for dependents, and one script for each step. A start
 compares the data with its survey instead of inspecting it; see `test_changed_hosts.py`.
@@ -140,6 +142,7 @@ def test_keys_make_few_requests():
     # Retries are rare, so further reads in several keys are a change of the code.
     costlier = [key for key, limits in LIMITS.items() if sum(counts[key][:2]) > sum(limits[:2])]
     assert len(costlier) <= 1, counts
+    assert counts["x"][KINDS.index("commands")] == 1, "a check reads the host beside the survey"
     assert sum(counts[key][2] > LIMITS[key][2] for key in ("x, y", "s, y", "r, y")) <= 1, counts
 
     for key in ("s", "s, y", "r", "r, y"):
