@@ -42,7 +42,7 @@ from etcdtui.etcd.storage.wal import (
 from etcdtui.model.state.space import time_for
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.untrusted import gunzip
-from etcdtui.providers.compressible import is_compressible
+from etcdtui.providers.compressible import ZSTD_MAGIC, unzstd
 from etcdtui.providers.offline.raft_log import FIRST_WAL, LogStart, count_writes, read_start
 from etcdtui.providers.offline.wal_dir import FIND_WAL
 from etcdtui.providers.preludes import LISTABLE
@@ -52,6 +52,7 @@ from etcdtui.suggestions import Command
 DATABASE = "snap/db"
 _RESTORE_TIMEOUT = 600.0
 _DOWNLOAD_BLOCKS = (4 << 20) // BLOCK
+_MIN_COMPRESSED_READ = 256 << 10
 _DAMAGED_READ_RETRIES = 5
 """The number of times to reread files that look damaged."""
 MAX_HINTS = 100
@@ -560,7 +561,12 @@ done
     needs="dd",
 )
 # An error shortens the output, and is left to `_READ`.
-_READ_COMPRESSED = Script("{", _READ, "} 2>/dev/null | gzip -1 2>/dev/null || :", optional="gzip")
+_READ_COMPRESSED = Script(
+    "{",
+    _READ,
+    "} 2>/dev/null | if command -v zstd >/dev/null; then zstd -1; else gzip -1; fi 2>/dev/null || :",
+    optional="gzip zstd",
+)
 # Prints the listing, a NUL and the parts. An error is left to the read that needs the part.
 _LIST_AND_READ = Script(
     _LIST,
@@ -606,10 +612,8 @@ class ShellFiles:
         self._found_wal = self._wal
         """The directory in which `list` has found the WAL. It differs after an interrupted move."""
         self._sizes: dict[str, int] = {}
-        self._was_compressible = False
-        """Whether the last read was large and compressible. If so, the node compresses the next one."""
-        self._can_compress = True
-        """False once a compressed read has failed, so that the other reads need no second round trip."""
+        self._should_compress = True
+        """False once a compressed read has failed, or gzip has spent its CPU time on encrypted values."""
         self.clock_offset: float | None = None
         self.since: float | None = None
         """If `run` returns the results of an earlier script: a Unix time before that was sent."""
@@ -655,11 +659,10 @@ class ShellFiles:
         arguments = self._path(name), *(_dd_operands(*part) for part in parts)
 
         output = None
-        if self._was_compressible and self._can_compress:
+        if self._should_compress and sum(lengths) > _MIN_COMPRESSED_READ:
             output = self._read_compressed(arguments, sum(lengths))
         if output is None:
             output = self._run(script(_READ, *arguments))
-        self._was_compressible = is_compressible(lambda size, at: output[at : at + size], len(output))
 
         stream = io.BytesIO(output)
         return [stream.read(length) for length in lengths]
@@ -667,11 +670,13 @@ class ShellFiles:
     def _read_compressed(self, arguments: Sequence[str], size: int) -> bytes | None:
         """Return None unless exactly `size` bytes have arrived, for example if the node has no gzip."""
         packed = self._run(script(_READ_COMPRESSED, *arguments))
+        is_zstd = packed.startswith(ZSTD_MAGIC)
         with suppress(ValueError):
-            output = gunzip(packed, size)
+            output = unzstd(packed, size) if is_zstd else gunzip(packed, size)
             if len(output) == size:
+                self._should_compress = is_zstd or 2 * len(packed) < size
                 return output
-        self._can_compress = False
+        self._should_compress = False
         return None
 
     def may_have_v2(self, *, hidden: bool = False) -> bool:

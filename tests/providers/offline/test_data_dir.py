@@ -1,8 +1,10 @@
 """Inspection of a stopped member's data directory, compared with the member's last status."""
 
 import os
+import shutil
 import signal
 import subprocess
+import sys
 from pathlib import Path
 from unittest import mock
 
@@ -109,33 +111,39 @@ def test_download_skips_only_the_zeros_at_the_end(tmp_path):
     assert sum(map(len, received)) < 9 << 20
 
 
+ZSTD = "import sys, compression.zstd as z; sys.stdout.buffer.write(z.compress(sys.stdin.buffer.read()))"
+
+
 @pytest.mark.parametrize(
-    ("kind", "gzip", "compressed_reads", "most_bytes"),
+    ("kind", "tool", "script", "compressed_reads", "most_bytes"),
     [
-        ("text", 'exec /bin/gzip "$@"', 3, 5 << 20),
-        ("random", 'exec /bin/gzip "$@"', 0, 14 << 20),
-        ("text", "exit 127", 1, 14 << 20),
-        ("text", "head -c 1000 | /bin/gzip", 1, 14 << 20),
-        ("text", "echo no archive", 1, 14 << 20),
+        ("text", "gzip", 'exec /bin/gzip "$@"', 4, 1 << 20),
+        ("text", "zstd", f"exec {sys.executable} -c '{ZSTD}'", 4, 1 << 20),
+        ("random", "gzip", 'exec /bin/gzip "$@"', 1, 14 << 20),
+        ("text", "gzip", "exit 127", 1, 14 << 20),
+        ("text", "gzip", "/bin/head -c 1000 | /bin/gzip", 1, 14 << 20),
+        ("text", "zstd", f"{sys.executable} -c '{ZSTD}' | /bin/head -c 30", 1, 14 << 20),
+        ("text", "gzip", "echo no archive", 1, 14 << 20),
     ],
-    ids=["text", "encrypted", "no gzip", "short read", "other output"],
+    ids=["gzip", "zstd", "encrypted", "no gzip", "short read", "short frame", "other output"],
 )
-def test_download_is_compressed_if_that_helps(tmp_path, kind, gzip, compressed_reads, most_bytes):
+def test_download_is_compressed_if_that_helps(tmp_path, kind, tool, script, compressed_reads, most_bytes):
     content = b"apiVersion: v1\n" * 900_000 if kind == "text" else os.urandom(13 << 20)
     (tmp_path / "member/snap").mkdir(parents=True)
     (tmp_path / "member/snap/db").write_bytes(content)
-    (tmp_path / "gzip").write_text(f'#!/bin/sh\necho >> "$0.calls"\n{gzip}\n')
-    (tmp_path / "gzip").chmod(0o755)
-    (tmp_path / "gzip.calls").touch()
+    (tmp_path / tool).write_text(f'#!/bin/sh\necho >> "{tmp_path}/calls"\n{script}\n')
+    (tmp_path / tool).chmod(0o755)
+    for name in ("sh", "dd", "stat", "ls", "cmp"):
+        (tmp_path / name).symlink_to(shutil.which(name))
     received = []
 
     def run(argv):
-        received.append(subprocess.check_output(argv, env={"PATH": f"{tmp_path}:{os.environ['PATH']}"}))
+        received.append(subprocess.check_output(argv, env={"PATH": str(tmp_path)}))
         return received[-1]
 
     download(ShellFiles(str(tmp_path), run), tmp_path / "copy", "*")
     assert (tmp_path / "copy/snap/db").read_bytes() == content
-    assert len((tmp_path / "gzip.calls").read_text()) == compressed_reads
+    assert len((tmp_path / "calls").read_text()) == compressed_reads
     assert sum(map(len, received)) < most_bytes
 
 

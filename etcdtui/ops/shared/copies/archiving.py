@@ -4,6 +4,7 @@ import contextlib
 import os
 import posixpath
 from collections.abc import Iterator, Sequence
+from concurrent.futures import Future
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
@@ -51,7 +52,7 @@ from etcdtui.providers.offline.raft_log import Effect
 from etcdtui.providers.offline.recent_writes import DataCopy
 from etcdtui.providers.parts.leftovers import Leftovers
 from etcdtui.providers.progress import progress_of
-from etcdtui.tasks import parallel
+from etcdtui.tasks import Tasks, parallel
 
 _ARCHIVING = (ArchiveData, ArchiveFormerNode, ArchiveOldData, DecommissionNode)
 
@@ -119,11 +120,17 @@ class ArchiveJudge(contextlib.AbstractContextManager["ArchiveJudge"]):
         self._open_snapshot()
         reader = CopyReader(self._provider, state)
         purpose = progress_of("done; now comparing the archived data")
-        with _without_prompts(), purpose, suppress(EtcdtuiError), reader.serving() as cluster:
+        with (
+            _without_prompts(),
+            purpose,
+            suppress(EtcdtuiError),
+            reader.serving() as cluster,
+            Tasks("") as tasks,
+        ):
             if isinstance(cluster, Unknown):
                 return
-            mark = ClusterMark.of(cluster)
-            self._record_recovery(cluster, mark)
+            # The leader's files take as many round trips as an archive.
+            mark = tasks.submit("leader", partial(self._mark, cluster))
 
             made = {result.archive for result in results}
             case = _Case(plan, self._steps, made, reader, cluster, self._restored(reader))
@@ -162,14 +169,17 @@ class ArchiveJudge(contextlib.AbstractContextManager["ArchiveJudge"]):
             return not has_pods(self._provider)
         return isinstance(step.args, _ARCHIVING)
 
-    def _record_recovery(self, cluster: Serving, mark: ClusterMark) -> None:
+    def _mark(self, cluster: Serving) -> ClusterMark:
+        """Return the cluster's position, and record it if the plan was a recovery."""
+        mark = ClusterMark.of(cluster)
         copies = all_args(self._steps, CopyData)
         if self._plan.undoes or not copies:
-            return
+            return mark
 
         members = cluster.copy.data.removed if isinstance(cluster.copy, DataCopy) else ()
         logs = self._plan.data_seen.logs if self._plan.data_seen else ()
         record_recovery(PastRecovery(copies[-1].node, copies[-1].archive_id, mark, members, logs))
+        return mark
 
     def _open_snapshot(self) -> None:
         if self._snapshot is not None or self._plan.undoes:
@@ -233,7 +243,7 @@ class _Case:
         return sorted(new, key=lambda archive: archive.node != self.source) + outdated
 
     def notes_for(
-        self, archives: Sequence[Leftover], mark: ClusterMark
+        self, archives: Sequence[Leftover], mark: Future[ClusterMark]
     ) -> dict[Leftover, ArchiveNote | Unknown]:
         """Compare the archives in order, because the first ones are the references of the others."""
         old_data = {archive.node: archive for archive in archives if self._is_old_data(archive)}
@@ -241,7 +251,7 @@ class _Case:
         # A helper pod that cannot be deleted afterwards must not cost the notes.
         with suppress(ProviderError), self.reader.holding(list(old_data.values())):
             for archive in archives:
-                notes[archive] = attempt(partial(self._note_for, archive, mark))
+                notes[archive] = attempt(partial(self._note_for, archive, mark.result()))
         return notes
 
     def _note_for(self, archive: Leftover, mark: ClusterMark) -> ArchiveNote | Unknown:
