@@ -30,7 +30,7 @@ from bench import (
     undelete,
     undelete_memory,
 )
-from bench.measure import Row
+from bench.measure import Row, isolated_environment
 
 PARTS: dict[str, tuple[str, Callable[[Path, bool], Iterator[Row]]]] = {
     "status": ("Status and single commands", status.run),
@@ -76,7 +76,7 @@ def main(argv: Sequence[str]) -> int:
         _, measure = PARTS[name]
         with (
             tempfile.TemporaryDirectory(prefix="etcdtui-bench-") as directory,
-            mock.patch.dict(os.environ, _environment(directory), clear=True),
+            mock.patch.dict(os.environ, isolated_environment(directory), clear=True),
         ):
             try:
                 for row in measure(Path(directory), args.quick):
@@ -104,13 +104,6 @@ def main(argv: Sequence[str]) -> int:
 def list_topics() -> dict[str, str]:
     """Return the heading of each part, in the order of the page."""
     return {name: topic for name, (topic, _) in PARTS.items()}
-
-
-def _environment(directory: str) -> dict[str, str]:
-    """Return an environment without the user's configuration. Bytecode is cached, as in an installation."""
-    excluded = ("ETCDCTL_", "ETCDTUI_CONFIG", "PYTHONDONTWRITEBYTECODE")
-    inherited = {name: value for name, value in os.environ.items() if not name.startswith(excluded)}
-    return inherited | {f"XDG_{name}_HOME": f"{directory}/home" for name in ("CONFIG", "STATE", "DATA")}
 
 
 if __name__ == "__main__":

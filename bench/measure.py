@@ -1,6 +1,7 @@
 """What all benchmarks share: the result row, timers, and the interleaving of both sides."""
 
 import contextlib
+import os
 import resource
 import shlex
 import socket
@@ -101,6 +102,13 @@ def command(*argv: object, stdin: str = "", exit_codes: tuple[int, ...] = (0,)) 
     if done.returncode not in exit_codes:
         raise RuntimeError(f"{' '.join(words)[:200]}: exit code {done.returncode}: {done.stderr[-1000:]}")
     return done.stdout
+
+
+def isolated_environment(directory: str) -> dict[str, str]:
+    """Return an environment without the user's configuration. Bytecode is cached, as in an installation."""
+    excluded = ("ETCDCTL_", "ETCDTUI_CONFIG", "PYTHONDONTWRITEBYTECODE")
+    inherited = {name: value for name, value in os.environ.items() if not name.startswith(excluded)}
+    return inherited | {f"XDG_{name}_HOME": f"{directory}/home" for name in ("CONFIG", "STATE", "DATA")}
 
 
 def peak_memory(*argv: object) -> tuple[str, float]:

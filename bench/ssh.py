@@ -56,10 +56,7 @@ def started_hosts(root: Path, *more_tools: str) -> Iterator[tuple[Path, Path, in
     """Yield the ssh_config file, the tarball of etcd and the port of the jump host."""
     sftp = "Subsystem sftp internal-sftp"  # for the scp of the peers
     with sshds(root, len(HOSTS) + 1, sftp, home=root) as servers, _stopping_members(root):
-        tarball = root / f"etcd-v{release()}-linux-amd64.tar.gz"
-        with tarfile.open(tarball, "w:gz", compresslevel=1) as tar:
-            for tool in ("etcd", "etcdctl", *more_tools):
-                tar.add(binary(tool=tool), f"etcd-v{release()}-linux-amd64/{tool}")
+        tarball = write_tarball(root, release(), *more_tools)
         key, known, config = keygen(root / "id"), root / "known_hosts", root / "ssh_config"
         for server in servers:
             server.authorize(key)
@@ -69,6 +66,14 @@ def started_hosts(root: Path, *more_tools: str) -> Iterator[tuple[Path, Path, in
             + "".join(f"Host h{n}\n Port {server.port}\n" for n, server in enumerate(servers))
         )
         yield config, tarball, servers[-1].port
+
+
+def write_tarball(root: Path, version: str, *more_tools: str) -> Path:
+    tarball = root / f"etcd-v{version}-linux-amd64.tar.gz"
+    with tarfile.open(tarball, "w:gz", compresslevel=1) as tar:
+        for tool in ("etcd", "etcdctl", *more_tools):
+            tar.add(binary(version, tool), f"etcd-v{version}-linux-amd64/{tool}")
+    return tarball
 
 
 def run_bootstrap(root: Path, quick: bool) -> Iterator[Row]:
@@ -169,7 +174,9 @@ def wait_until_healthy(urls: Sequence[str]) -> None:
     raise TimeoutError("the members of the script did not become healthy")
 
 
-def write_profile(root: Path, config: Path, tarball: Path) -> tuple[tuple[object, ...], list[str]]:
+def write_profile(
+    root: Path, config: Path, tarball: Path, **changes: object
+) -> tuple[tuple[object, ...], list[str]]:
     """Return the arguments that select the new cluster, and its client URLs."""
     ports = free_ports(2 * len(HOSTS))
     members = [
@@ -180,7 +187,7 @@ def write_profile(root: Path, config: Path, tarball: Path) -> tuple[tuple[object
     bootstrap = {
         "members": members, "run": "process", "release": {"version": release(), "tarball": str(tarball)},
         "data_dir": f"{root}/data/{{name}}", "config_dir": f"{root}/etc", "install_dir": f"{root}/opt",
-        "tls": "none",
+        "tls": "none", **changes,
     }  # fmt: skip
     hosts = [member["host"] for member in members]
     profile = {
