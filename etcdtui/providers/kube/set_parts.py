@@ -40,6 +40,7 @@ class SetParts:
             )
         finally:
             self._client.own_changes.clear()
+            self._client.checked.clear()
             # `resume` uses the helper pods of a failed plan.
             self._client.review_helpers.clear()
 

@@ -1,7 +1,8 @@
 """Counts the round trips behind the keys `x`, `s` and `S` on a StatefulSet. Nothing is timed.
 
 These are the requests that a key's own thread sends one after another. Polls are left out, and so is the wait
-for the pod, because their number depends on how long the kubelet takes.
+for the pod, because their number depends on how long the kubelet takes. Other threads take the locks, and
+send the dry runs of `x`.
 """
 
 import logging
@@ -16,7 +17,7 @@ from tests.labs.kube.support import console_on
 from tests.support.consoles import done
 
 pytestmark = [pytest.mark.kube, pytest.mark.timeout(600)]
-LIMITS = {"x": 4, "x, y": 7, "s": 5, "s, y": 8, "S": 6}
+LIMITS = {"x": 1, "x, y": 3, "s": 4, "s, y": 5, "S": 6}
 RETRIES = 3
 """Allowed beyond the limits: a patch can conflict with the controller's update of the status."""
 SCALING = re.compile(r"\S+ PATCH \S+/statefulsets/etcd: started")

@@ -1,5 +1,6 @@
 """Restarting, stopping, starting and killing real pods, within the limits of a StatefulSet."""
 
+import json
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -56,26 +57,29 @@ def test_stopped_pods_stay_members(console: Console, three: Place) -> None:
     assert len(three.ready()) >= 2 and len(three.members()) == 3
 
 
-def test_stop_does_not_overwrite_a_concurrent_replica_change(
+def test_stop_is_checked_again_after_a_concurrent_change(
     console: Console, three: Place, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Another client scales the StatefulSet between the stop's read and its patch."""
+    """Between the stop's read and its patch, another client makes a scale-down delete the PVC."""
     provider = console.session.provider
     assert isinstance(provider, KubeProvider)
 
     disconnected_from = provider.disconnected_from
 
     def meanwhile(node: str) -> object:
-        three.run("scale", "statefulset/etcd", "--replicas=4")
+        three.run("patch", "statefulset/etcd", "--patch", json.dumps(retention("Delete")))
         return disconnected_from(node)
 
+    def retention(policy: str) -> dict[str, object]:
+        return {"spec": {"persistentVolumeClaimRetentionPolicy": {"whenScaled": policy}}}
+
     monkeypatch.setattr(provider, "disconnected_from", meanwhile)
-    result = console.session.execute(console.prepare("stop-node", "etcd-2"))
-    assert result.outcome.value == "failed"
-    assert "StatefulSet etcd was changed by another client in the meantime" in result.message
-    assert three.get("statefulset", "etcd")["spec"]["replicas"] == 4
-    three.run("scale", "statefulset/etcd", "--replicas=3")
-    wait_until(lambda: len(three.pods()) == 3, "etcd-3 is gone", 60, 0.5)
+    try:
+        result = console.session.execute(console.prepare("stop-node", "etcd-2"))
+        assert result.outcome.value != "done" and "whenScaled" in result.message
+        assert three.get("statefulset", "etcd")["spec"]["replicas"] == 3
+    finally:
+        three.run("patch", "statefulset/etcd", "--patch", json.dumps(retention("Retain")))
 
 
 def test_stop_all_saves_the_replica_count_for_start_all(console: Console, three: Place) -> None:

@@ -10,12 +10,13 @@ from typing import NamedTuple
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.state.dependents import Dependent, label_of
+from etcdtui.model.state.dependents import POD, Dependent, label_of
 from etcdtui.model.state.quorum import is_healthy_voter, quorum_of
 from etcdtui.model.state.service import QUORUM, WRITES, Condition, Subject, etcd_nodes
 from etcdtui.ops.arguments.cluster import RepeatClosingCheck, WaitForDependents
 from etcdtui.ops.arguments.maintenance import PROBE
 from etcdtui.ops.arguments.members import AddMember
+from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.recovery import CopyData, UnarchiveData
 from etcdtui.ops.engine.cancelling import ALL_NODES, left_down
@@ -132,6 +133,9 @@ class ClosingCheck:
             return
 
         self._announced = _lost_subjects(plan, state, self._before)
+        if isinstance(last := plan.steps[-1].args, StartNode):
+            # The plan does not wait for the readiness probe of this pod.
+            self._announced.add(subject_of(POD, last.node, state))
         self.required = {subject for subject, condition in self._before.items() if condition.works}
         if _rebuilds(plan):
             self.required |= {QUORUM, WRITES}

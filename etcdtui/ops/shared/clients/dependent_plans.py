@@ -11,6 +11,7 @@ from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import ResetDependents, RestartDependents, WaitForDependents
 from etcdtui.ops.arguments.maintenance import DisarmAlarm
 from etcdtui.ops.arguments.members import DecommissionNode, NodeDecommissioned, SetSize
+from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.arguments.recovery import ArchiveData, ClearAlarms, NewClusterHealthy, RestoreNode
 from etcdtui.ops.arguments.settings import Reconfigure, Restart
 from etcdtui.ops.engine.plan import Plan, Step, all_args
@@ -20,7 +21,7 @@ from etcdtui.ops.shared.clients.dependents import labels, reset_step, wait_step
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.recovery.scale_back import scale_back_task
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import control_planes
+from etcdtui.providers.capabilities import control_planes, has_member_scripts
 
 
 def with_dependents(plan: Plan, provider: Provider, state: ClusterState, done: Sequence[Step] = ()) -> Plan:
@@ -60,7 +61,7 @@ def with_dependents(plan: Plan, provider: Provider, state: ClusterState, done: S
         notes = [*_outage_warnings(plan, state, dependents), *plan.notes]
         notes += [effect(f"before this plan, {dependent.sentence()}") for dependent in broken]
     # A resumed plan has most of these notes already.
-    return replace(_with_waits(plan, state, dependents, done), notes=tuple(dict.fromkeys(notes)))
+    return replace(_with_waits(plan, provider, state, dependents, done), notes=tuple(dict.fromkeys(notes)))
 
 
 def _with_unread(plan: Plan, state: ClusterState, answers: Dependents) -> Plan:
@@ -116,7 +117,7 @@ def _insert(plan: Plan, index: int, step: Step) -> Plan:
 
 
 def _with_waits(
-    plan: Plan, state: ClusterState, dependents: Sequence[Dependent], done: Sequence[Step]
+    plan: Plan, provider: Provider, state: ClusterState, dependents: Sequence[Dependent], done: Sequence[Step]
 ) -> Plan:
     """Wait for the dependents of started nodes before the next node goes down, and at the end."""
     ready = {dependent for dependent in dependents if dependent.is_ready}
@@ -149,11 +150,25 @@ def _with_waits(
             waits[index + 1], pending = pending, set()
         if isinstance(step.args, (DisarmAlarm, ClearAlarms)):
             pending |= {d for d in dependents if d.is_pod} - down
-    if pending:
+    if pending and not _can_end_unready((*done, *plan.steps), provider, dependents):
         waits[len(plan.steps)] = pending
     for index, due in reversed(waits.items()):
         plan = _insert(plan, index, wait_step([d for d in dependents if d in due]))
     return plan
+
+
+def _can_end_unready(steps: Sequence[Step], provider: Provider, dependents: Sequence[Dependent]) -> bool:
+    """Return whether steps only start one pod, whose readiness neither the Service nor another pod needs."""
+    parts = provider.orchestration
+    if parts is None or len(steps) != 1 or not isinstance(steps[0].args, StartNode):
+        return False
+    if has_member_scripts(provider):
+        # The etcd that responds may be one that the start script runs only briefly.
+        return False
+
+    others = [dependent for dependent in dependents if dependent.node != steps[0].node]
+    is_awaited = any(parts.pods.return_blocked_reason(other.node) for other in others)
+    return bool(others) and all(other.is_ready for other in others) and not is_awaited
 
 
 def _with_reset(

@@ -10,7 +10,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from etcdtui.config.remote import KubeProfile
-from etcdtui.errors import NodeError, ProviderError
+from etcdtui.errors import FactsChanged, NodeError, ProviderError
 from etcdtui.etcd.access import ClientTls, Credentials, Login
 from etcdtui.etcd.sockets import IoTasks
 from etcdtui.model.cluster import Node
@@ -102,6 +102,8 @@ class KubeProviderBase(LoggedIn):
         self._callbacks: list[Callable[[], None]] = []
         self.events = KubernetesEvents()
         self.own_changes = OwnChanges()
+        self.checked: dict[str, StatefulSetState] = {}
+        """By pod, the state from which the checks last concluded whether it would come back."""
 
     def api(self) -> Api:
         """Return the client for the API server, logging in on first use. Raises ProviderError."""
@@ -152,6 +154,19 @@ class KubeProviderBase(LoggedIn):
     def polled_state(self) -> StatefulSetState:
         """Like `state`, but raises ProviderError if the last poll has failed."""
         return self.refresh() if self._api_error else self.state()
+
+    def refresh_as_checked(self, node: str) -> StatefulSetState:
+        """Like `refresh_all`, just before a pod is stopped. Raises FactsChanged."""
+        checked = self.checked.pop(node, None)
+        now = self.refresh_all()
+        if checked is not None and checked.identity_of(node) != now.identity_of(node):
+            self.check_again(f"{node}: its pod, PVC, ConfigMap or StatefulSet has changed since its checks")
+        return now
+
+    def check_again(self, reason: str) -> None:
+        """Raise FactsChanged, unless the plan has written objects itself. Its step may then be half done."""
+        if not self.own_changes:
+            raise FactsChanged(reason)
 
     def _observe(self, started_at: float, state: StatefulSetState | None, error: str) -> None:
         """Store the result of a read, unless a read that started later has already succeeded."""
@@ -357,13 +372,6 @@ class KubeProviderBase(LoggedIn):
     def pod_deletion(self, node: str, **options: int) -> ApiRequest:
         """Return the request that deletes a pod, with `options` as DeleteOptions."""
         return ApiRequest("DELETE", self.pod_path(node), options)
-
-    def delete_pod(self, node: str, request: ApiRequest) -> None:
-        """Send a `pod_deletion` for the current pod of a node. Raises NodeError or ApiError."""
-        pod = self.reader().pods().get(node)
-        if pod is None:
-            raise NodeError(f"{node}: no such pod")
-        self.delete_object(node, request.path, pod["metadata"]["uid"], **request.body)
 
     def delete_removed_pod(self, node: str) -> None:
         """Delete a pod that has no voting member. On a lost Kubernetes node, do not wait for the kubelet."""

@@ -53,12 +53,11 @@ class DisasterRecovery:
             "so that the start script does not restore an old snapshot"
         )
 
-    def suspend(self, node: str = "") -> None:
-        """Turn it off before a pod starts, or all pods, unless the script will find healthy peers."""
-        self.suspend_in(self._client.refresh_all(), node)
+    def suspend(self, state: StatefulSetState, node: str = "") -> bool:
+        """Turn it off before a pod starts, or all pods, unless the script will find healthy peers.
 
-    def suspend_in(self, state: StatefulSetState, node: str) -> bool:
-        """Like `suspend`, with a state that was just read. Return whether the template may have changed."""
+        Return whether the template may have changed since `state`, which was just read.
+        """
         others = [name for name in state.node_names if name != node]
         if not (value := self._enabling_value()):
             return False

@@ -107,8 +107,7 @@ class PreStop:
         return ""
 
     def block(self, *nodes: str) -> None:
-        """Block the hooks of pods that are about to be deleted. Raises ProviderError."""
-        self._client.refresh_all()
+        """Block the hooks of pods that are about to be deleted, and were just read. Raises ProviderError."""
         for node in [node for node in nodes if self.must_block(node)]:
             try:
                 if (result := self._scripts.run(node, BLOCK, self._log(node))).code:

@@ -302,6 +302,14 @@ class StatefulSetState:
         pods = (pod for pod in named if self.etcd.ordinal(pod) is not None and self.existing_pvcs(pod))
         return sorted(pods, key=self.etcd.count_with)
 
+    def identity_of(self, pod: str) -> object:
+        """Return the objects that a pod's next start depends on, without their status."""
+        pvcs = {} if isinstance(self.pvcs, Unknown) else self.pvcs
+        objects = (self.pods.get(pod), *map(pvcs.get, self.etcd.pvc_names(pod)))
+        metas = [data["metadata"] for data in objects if data]
+        uids = [(meta.get("uid"), meta.get("deletionTimestamp")) for meta in metas]
+        return self.etcd.uid, self.etcd.generation, self.config, uids
+
     def is_retrying(self, pod: str) -> bool:
         """Return whether a pod may be in a crash loop although it runs. Start scripts can take minutes."""
         status = pod_state(self.pods[pod], self.etcd.container)

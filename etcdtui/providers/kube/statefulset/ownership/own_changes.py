@@ -25,6 +25,9 @@ class OwnChanges:
             with self._lock:
                 self._written = {**self._written, path: {**self._written.get(path, {}), **patched}}
 
+    def __bool__(self) -> bool:
+        return bool(self._written)
+
     def clear(self) -> None:
         self._written = {}
 

@@ -53,6 +53,8 @@ def read_evidence(
     )
     state = replace(polled, unread_files=located) if isinstance(located, Unknown) else located
     state = replace(state, pvcs=pvcs)
+    if may_try:
+        client.checked |= dict.fromkeys(names, state)
     used_dirs = {
         name: found.data
         for name, found in zip(logged, dirs, strict=True)

@@ -112,8 +112,10 @@ class Lifecycle:
 
         def perform() -> str:
             now = self._client.refresh_all()
+            if (now.etcd.uid, now.etcd.generation) != (state.etcd.uid, state.etcd.generation):
+                self._client.check_again(_changed_meanwhile(now.etcd).message)
             require_creation(now)
-            is_outdated = self._disaster_recovery.suspend_in(now, node)
+            is_outdated = self._disaster_recovery.suspend(now, node)
             etcd = self._without_stale_hold(self._client.reader().read_set() if is_outdated else now.etcd)
             if count <= etcd.replicas:
                 return f"{node}: the StatefulSet is already starting it"
@@ -176,12 +178,17 @@ class Lifecycle:
             stop.check()
 
         def perform() -> StepResult | str:
-            self._disaster_recovery.suspend(node)
-            self.pre_stop.block(node)
+            self._prepare_stop(self._client.refresh_as_checked(node), node)
             return stop.perform()
 
         summary = stop.summary + self._disaster_recovery.remark() + self.pre_stop.remark(node)
         return Operation(summary, perform, stop.commands, check=check)
+
+    def _prepare_stop(self, state: StatefulSetState, node: str) -> None:
+        """Disarm the scripts that would run when a pod stops and comes back."""
+        if self._disaster_recovery.suspend(state, node):
+            self._client.refresh_all()
+        self.pre_stop.block(node)
 
     def plan_stop(self, node: str, timeout: float = STOP_TIMEOUT) -> Operation:
         """Scale the last pod away, or halt any other, and wait. The member stays in the cluster."""
@@ -200,7 +207,7 @@ class Lifecycle:
             parallel("dry runs", lambda dry_run: dry_run(), dry_runs)
 
         def perform() -> str:
-            etcd = self._client.reader().read_set()
+            etcd = self._client.refresh_as_checked(node).etcd
             if count <= etcd.replicas:
                 self._require_stoppable(etcd, node)
                 self.pre_stop.block(node)
@@ -283,11 +290,15 @@ class Lifecycle:
             self._client.require_allowed(request, needs=(permissions.DELETE_POD,))
 
         def perform() -> str:
-            require_creation(self._client.refresh_all())
-            self._without_stale_hold(self._client.state().etcd)
-            self._disaster_recovery.suspend(node)
-            self.pre_stop.block(node)
-            self._client.delete_pod(node, request)
+            state = self._client.refresh_as_checked(node)
+            require_creation(state)
+            self._without_stale_hold(state.etcd)
+            if node not in state.pods:
+                raise NodeError(f"{node}: no such pod")
+
+            self._prepare_stop(state, node)
+            uid = state.pods[node]["metadata"]["uid"]
+            self._client.delete_object(node, request.path, uid, **request.body)
             return f"{node}: pod deleted{how}"
 
         remarks = self._disaster_recovery.remark() + self.pre_stop.remark(node)
@@ -395,8 +406,8 @@ class Lifecycle:
                     raise NodeError(f"{node}: {problem}", "make a new plan", final=True)
 
             # Someone else may start the pods again.
-            self._disaster_recovery.suspend()
-            etcd = self._client.reader().read_set()
+            self._disaster_recovery.suspend(self._client.refresh_all())
+            etcd = self._client.refresh_all().etcd
             notes: tuple[Note, ...] = ()
             lacks_hold = hold and not etcd.is_held
             must_scale = etcd.replicas or etcd.scaled_away or lacks_hold
@@ -474,7 +485,7 @@ class Lifecycle:
         def perform() -> str:
             if why := self.start_blocked_reason():
                 raise ProviderError(why, RECOVER_HINT)
-            self._disaster_recovery.suspend()
+            self._disaster_recovery.suspend(self._client.state())
             etcd = self._without_stale_hold(self._client.reader().read_set())
             if etcd.replicas >= etcd.size:
                 return f"{etcd.name}: already scaled to {etcd.replicas} replicas"
@@ -514,7 +525,7 @@ class Lifecycle:
         StatefulSet since. It is retried if only the status has changed. The same patch sets the `hold`, or
         lifts it if pods are to run.
 
-        Raises ProviderError if the StatefulSet was changed concurrently or the API server rejects the patch.
+        Raises FactsChanged or ProviderError if the StatefulSet was changed concurrently.
         """
         reader = self._client.reader()
         replicas = request.body["spec"]["replicas"]
@@ -549,10 +560,10 @@ class Lifecycle:
                     raise
 
                 current = reader.api.get(reader.set_path)["metadata"]
-                if current["uid"] != decided.uid:
-                    raise _changed_meanwhile(decided) from None
                 # The generation changes with the spec, but not with the status.
-                if current["generation"] != decided.generation and not lifts_hold:
+                has_other_spec = current["generation"] != decided.generation and not lifts_hold
+                if has_other_spec or current["uid"] != decided.uid:
+                    self._client.check_again(_changed_meanwhile(decided).message)
                     raise _changed_meanwhile(decided) from None
                 version = current["resourceVersion"]
 

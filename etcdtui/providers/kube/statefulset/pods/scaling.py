@@ -328,7 +328,7 @@ class Scaling:
 
     def next_nodes(self, count: int) -> tuple[NewNode, ...]:
         """Return the nodes with the next ordinals. Raises ProviderError if they cannot join."""
-        etcd = self._client.refresh().etcd
+        etcd = self._client.state().etcd
         names = _next_names(etcd, count)
         if etcd.registers_at_start and etcd.end + 1 < (etcd.initial_size or 0):
             raise NotOffered(
@@ -569,7 +569,7 @@ class Scaling:
             if uid != before and all(name not in existing for name in left):
                 # The pod was created while the old PVC was terminating. It would wait forever, because the
                 # controller only creates a PVC together with its pod.
-                self._client.delete_pod(node, self._client.pod_deletion(node))
+                self._client.delete_object(node, self._client.pod_path(node), uid)
                 before = uid
             time.sleep(OBJECT_POLL_INTERVAL)
 

@@ -1,18 +1,25 @@
 """Compares the requests in a review with the requests that reach a fake API."""
 
+import copy
 from collections.abc import Callable
+from functools import partial
 from typing import Any
 
 import pytest
 
-from etcdtui.errors import ProviderError
+from etcdtui.errors import FactsChanged, ProviderError
 from etcdtui.model.unknown import Unknown, attempt
+from etcdtui.ops.arguments.cluster import WaitForDependents
+from etcdtui.ops.arguments.nodes import StartNode
+from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.shared.clients.dependent_plans import with_dependents
 from etcdtui.providers.kube.connection.api import ApiRequest
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.providers.operation import Operation
 from tests.providers.kube.sets import SIZE, checked, shape_of
 from tests.providers.kube.statefulset.pods.offline import Json, Objects
 from tests.providers.kube.statefulset.pods.offline import offline as offline
+from tests.providers.kube.statefulset.pods.planning import seen
 
 Planner = Callable[[KubeProvider], Operation]
 IMAGE = "example.org/other/etcd:v3.6.5-r1"
@@ -137,3 +144,77 @@ def test_confirmed_halt_does_not_count_after_the_image_was_restored_manually(off
     pod["spec"], status["state"] = dict(original), {"waiting": {"reason": "CrashLoopBackOff"}}
     with pytest.raises(ProviderError, match="has not confirmed"):
         provider.orchestration.pods.plan_halt("etcd-1").perform()
+
+
+def delete_claim(api: Recorder) -> None:
+    claim = next(data for path, data in api.objects.items() if path.endswith("/data-etcd-2"))
+    claim["metadata"] = {**claim["metadata"], "deletionTimestamp": "2026-01-01T00:00:00Z"}
+
+
+def replace_pod(api: Recorder) -> None:
+    pod = next(data for path, data in api.objects.items() if path.endswith("/pods/etcd-2"))
+    pod["metadata"] = {**pod["metadata"], "uid": "another"}
+
+
+def change_set(api: Recorder, **meta: object) -> None:
+    data = next(data for path, data in api.objects.items() if path.endswith("/statefulsets/etcd"))
+    data["metadata"] = {**data["metadata"], **meta}
+
+
+@pytest.mark.parametrize("verb", ["stop", "restart", "kill"])
+@pytest.mark.parametrize(
+    ("change", "is_checked_again"),
+    [
+        pytest.param(delete_claim, True, id="PVC"),
+        pytest.param(replace_pod, True, id="pod"),
+        pytest.param(partial(change_set, generation=99), True, id="spec"),
+        pytest.param(partial(change_set, resourceVersion="99"), False, id="status"),
+    ],
+)
+def test_pod_is_stopped_only_with_the_objects_that_were_checked(
+    offline, monkeypatch, verb, change, is_checked_again
+):
+    provider = offline(api := Recorder(0))
+    monkeypatch.setattr(provider, "wait_until_gone", lambda *_: None)
+    monkeypatch.setattr(api, "get", lambda *args, get=api.get: copy.deepcopy(get(*args)))
+    check = partial(provider.comebacks, ["etcd-2"], seen(provider, api.shape))
+    plan = getattr(provider.lifecycle, f"plan_{verb}")
+    provider.refresh_all()
+    check()
+
+    change(api)
+    if is_checked_again:
+        with pytest.raises(FactsChanged):
+            plan("etcd-2").run()
+        assert api.sent == []
+        check()
+    plan("etcd-2").run()
+    assert api.sent
+
+
+@pytest.mark.parametrize(("is_other_ready", "waits"), [(True, False), (False, True)])
+def test_start_waits_for_the_readiness_probe_only_if_another_pod_is_unready(offline, is_other_ready, waits):
+    api = Recorder(1)
+    template = next(data for path, data in api.objects.items() if path.endswith("/statefulsets/etcd"))
+    template["spec"]["template"]["spec"]["containers"][0]["readinessProbe"] = {"tcpSocket": {"port": 2379}}
+    other = next(data for path, data in api.objects.items() if path.endswith("/pods/etcd-1"))
+    other["status"]["conditions"] = [{"type": "Ready", "status": str(is_other_ready), "reason": "probe"}]
+    template["spec"]["podManagementPolicy"] = "Parallel"
+
+    provider = offline(api)
+    plan = Plan("p", "any", "", "test", 1, (Step.of(StartNode("etcd-2"), "", ""),))
+    steps = with_dependents(plan, provider, seen(provider, api.shape)).steps
+    assert isinstance(steps[-1].args, WaitForDependents) == waits
+
+
+def test_start_waits_for_the_readiness_that_ordered_pods_depend_on(offline):
+    api = Recorder(0)
+    template = next(data for path, data in api.objects.items() if path.endswith("/statefulsets/etcd"))
+    template["spec"]["template"]["spec"]["containers"][0]["readinessProbe"] = {"tcpSocket": {"port": 2379}}
+    stopped = next(data for path, data in api.objects.items() if path.endswith("/pods/etcd-1"))
+    stopped["status"] = {"phase": "Pending"}
+
+    provider = offline(api)
+    plan = Plan("p", "any", "", "test", 1, (Step.of(StartNode("etcd-1"), "", ""),))
+    steps = with_dependents(plan, provider, seen(provider, api.shape)).steps
+    assert isinstance(steps[-1].args, WaitForDependents)
