@@ -105,7 +105,7 @@ def _take(parser: Parser, parsed: argparse.Namespace, name: str, value: str | No
         raise LineError(f"{name} is not available: {REFUSED_FLAGS[name]}", ERROR)
     if action is None:
         raise LineError(f"unknown flag: {name}", ERROR)
-    if action.dest == "help":
+    if action.dest in ("help", "help_all"):
         action(parser, parsed, [])
     elif action.nargs == 0:
         if value is not None and value not in _BOOLEAN:
@@ -205,7 +205,7 @@ def _without_client_flags(parser: Parser, args: Sequence[str]) -> list[str]:
         word = rest.pop(0)
         name, equals, _ = word.partition("=")
         action = parser._option_string_actions.get(name)
-        if action is None or action.dest in ("help", "write_out"):
+        if action is None or action.dest in ("help", "help_all", "write_out"):
             kept.append(word)
         elif action.nargs != 0 and not equals and rest:
             rest.pop(0)

@@ -12,6 +12,7 @@ from etcdtui.cli.parsing.help import (
     GENERAL_OPTIONS,
     KUBERNETES_OPTIONS,
     PLAN_OPTIONS,
+    AllCommands,
     help_text,
     leaf_commands,
     usage,
@@ -268,6 +269,9 @@ def add_target(command: Parser, *, timeout: bool = True, named: bool = True) -> 
     add_config(command)
     if timeout:
         add_timeout(command, "--timeout", "--command-timeout")
+    if "--help-all" not in command._option_string_actions:
+        command.add_argument("--help-all", action=AllCommands, nargs=0, help=argparse.SUPPRESS)
+
     group = command.add_argument_group(CLUSTER_OPTIONS)
     group.add_argument("--local", action="store_true", help="use the local cluster of `etcdtui demo`")
     group.add_argument("--dir", metavar="DIR", help="with --local, use the cluster in DIR")

@@ -51,6 +51,8 @@ KUBERNETES_OPTIONS = "selecting a cluster in Kubernetes"
 GENERAL_OPTIONS = "general options"
 SHARED_SECTIONS = (PLAN_OPTIONS, CLUSTER_OPTIONS, KUBERNETES_OPTIONS, GENERAL_OPTIONS)
 """The sections of options that many commands share. They follow a command's own options, in this order."""
+SELECTION_SECTIONS = (CLUSTER_OPTIONS, KUBERNETES_OPTIONS)
+"""Only a command's `--help-all` lists these. The exception is `adopt`, which cannot work without them."""
 
 
 def overview() -> str:
@@ -74,10 +76,10 @@ def overview() -> str:
 
 
 class AllCommands(argparse.Action):
-    """The flag `--help-all`."""
+    """The flag `--help-all`: all commands, or all options of one command."""
 
     def __call__(self, parser: argparse.ArgumentParser, *_args: object, **_options: object) -> None:
-        print(all_commands(parser), end="")
+        print(all_commands(parser) if parser.prog == "etcdtui" else help_text(parser, is_full=True), end="")
         parser.exit()
 
 
@@ -123,17 +125,24 @@ def argument_sections(parser: argparse.ArgumentParser) -> dict[str, list[argpars
     return {title: [a for a in groups.get(title, ()) if a.help != argparse.SUPPRESS] for title in titles}
 
 
-def help_text(parser: argparse.ArgumentParser) -> str:
+def help_text(parser: argparse.ArgumentParser, *, is_full: bool = False) -> str:
     if parser.prog == "etcdtui":
         return overview()
+
+    listed = argument_sections(parser)
+    pointer = ""
+    if listed[CLUSTER_OPTIONS] and not is_full and parser.prog != "etcdtui adopt":
+        listed = {title: arguments for title, arguments in listed.items() if title not in SELECTION_SECTIONS}
+        pointer = "\n--help-all adds the options that select a cluster, such as --ssh and --context.\n"
+
     formatter = _Sentences(parser.prog)
     formatter.add_usage(parser.usage or usage(parser), (), ())
     formatter.add_text(parser.description)
-    for title, arguments in argument_sections(parser).items():
+    for title, arguments in listed.items():
         formatter.start_section(title)
         formatter.add_arguments(arguments)
         formatter.end_section()
-    return "\n  ".join((f"{formatter.format_help()}\nexamples:", *examples(parser))) + "\n"
+    return "\n  ".join((f"{formatter.format_help()}{pointer}\nexamples:", *examples(parser))) + "\n"
 
 
 def leaf_commands(parser: argparse.ArgumentParser) -> Iterator[argparse.ArgumentParser]:

@@ -80,12 +80,32 @@ def test_help_flag_and_help_command_print_the_same(capsys: pytest.CaptureFixture
     assert capsys.readouterr().out == text
 
 
+@pytest.mark.parametrize("command", ["restart", "snapshot save", "certs list", "get", "ctl get"])
+def test_options_that_select_a_cluster_are_only_in_the_full_help(command, capsys):
+    def flags_and_text(flag):
+        with pytest.raises(SystemExit) as end:
+            main([*command.split(), flag])
+        assert end.value.code == 0
+        text = capsys.readouterr().out
+        return set(re.findall(r"^  (?:-\w, )?(--[\w-]+)", text, re.M)), text
+
+    (own, text), (everything, _) = flags_and_text("--help"), flags_and_text("--help-all")
+
+    assert "--config" in own and own < everything
+    assert {"--ssh", "--cacert", "--context"} <= everything - own
+    assert text.count("--help-all") == 1
+
+
+def test_help_of_adopt_has_the_options_that_it_needs(commands):
+    assert "\n  --cacert FILE" in commands["adopt"].format_help()
+
+
 def test_own_options_come_first_as_sentences_with_defaults(commands, monkeypatch):
     monkeypatch.setenv("COLUMNS", "400")
     text = commands["restore"].format_help()
     flags = re.findall(r"^  (?:-\w, )?(--[\w-]+)", text, re.M)
     assert flags[:4] == ["--identity", "--revision-bump", "--lost", "--yes"]
-    assert flags.index("--ssh") < flags.index("--help")
+    assert flags.index("--yes") < flags.index("--help")
     assert re.search(r"--revision-bump N +Raise the revision by N, .*\(default: 1000000000\)\.\n", text)
     assert "(default: 5s)." in commands["defrag"].format_help()
 
