@@ -23,10 +23,10 @@ from etcdtui.cli.output.table import Heading, print_table, print_text
 from etcdtui.cli.parsing.action_arguments import options
 from etcdtui.cli.planning import prepared
 from etcdtui.cli.session import opened
-from etcdtui.cli.target import choose_several, has_selector, read_config, target_arguments
+from etcdtui.cli.target import choose_several, has_selector, profile_names, read_config, target_arguments
 from etcdtui.config.profiles import DEMO, Profile
 from etcdtui.debug_log import suppress
-from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, UsageError, os_errors
+from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, PlanStale, UsageError, os_errors
 from etcdtui.model.notes import NoteKind
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.member_names import MemberNames
@@ -204,7 +204,8 @@ def save(args: argparse.Namespace, plan: Plan, session: Session) -> int:
     if any(field.kind is Kind.SECRET for field in action.fields):
         raise UsageError(f"{sanitize(plan.title)}: plans with passwords cannot be saved", "run it directly")
     text = json.dumps(plan_object(plan, session.profile), indent=2)
-    with os_errors(UsageError, f"{path}: cannot save the plan"):
+    hint = "choose another name, or delete that file first" if os.path.lexists(path) else ""
+    with os_errors(UsageError, f"{path}: cannot save the plan", hint):
         descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
         with os.fdopen(descriptor, "w") as file:
             file.write(text + "\n")
@@ -398,12 +399,9 @@ def plans(args: argparse.Namespace) -> int:
     elif interrupted:
         rows = [(u.id, u.entry.saved[:19], sanitize(u.title, 60), sanitize(u.why, 100)) for u in interrupted]
         print_table(args, [*map(Heading, ("ID", "started", "plan", "reason"))], rows)
-        print_text(
-            args,
-            "Continue with {}, {} or {}".format(
-                *(Command(name, ("ID",)) for name in ("resume", "undo", "forget"))
-            ),
-        )
+        resume, undo, forget = (Command(name, (interrupted[0].id,)) for name in ("resume", "undo", "forget"))
+        which = "it" if len(interrupted) == 1 else "a plan by its ID, for example"
+        print_text(args, f"Continue {which} with {resume}, {undo} or {forget}")
     else:
         print("no interrupted operations")
     return 1 if interrupted else 0
@@ -436,7 +434,15 @@ def resume(args: argparse.Namespace) -> int:
 def run(args: argparse.Namespace) -> int:
     """Run a saved plan if it was created for this cluster."""
     saved = read_file(user_path(args.file))
-    with opened(args, read_only=False) as session:
+    config = read_config(args)
+    name = saved.cluster_name
+    if not has_selector(args) and name != config.default and name in profile_names(config):
+        # The file must not choose the cluster, because --yes would then change one that nobody has named.
+        command = Command("run", (args.file,)).shown(target_arguments(args, name))
+        kind = PlanStale if config.default else UsageError
+        raise kind(f"the plan is for cluster {name}, which the command must name", f"run {command}")
+
+    with opened(args, config, read_only=False) as session:
         session.settled()
         if session.read_only:
             raise UsageError("this profile is read-only")

@@ -80,6 +80,7 @@ def test_failed_plan_names_the_resume_command_that_finishes_it(demo: Cli) -> Non
             return demo.here(*args, "demo", "--yes").stderr
 
     assert 0 < (error := fail("restart", "n2")).index("`etcdtui resume ") < error.index("to undo")
+    assert f"Continue it with `etcdtui resume {only(demo)['id']} demo`" in demo.here("plans", "demo").stdout
     assert "etcdtui resume" not in fail("resume", final=True)
     command = shlex.split(fail("resume").split("`")[1])
     assert command[-1] == "demo" and demo(*command[1:], "--yes").returncode == 0
@@ -155,7 +156,10 @@ def test_saved_plan_runs_and_a_tampered_file_is_refused(demo: Cli, tmp_path: Pat
     file = tmp_path / "plan.json"
     assert demo("restart", "n1", "demo", "--save", str(file)).returncode == 0
     assert file.stat().st_mode & 0o777 == 0o600
-    assert "cannot save the plan: File exists" in one_line(demo("restart", "n1", "demo", "--save", str(file)))
+    again = one_line(demo("restart", "n1", "demo", "--save", str(file)))
+    assert "cannot save the plan: File exists (choose another name" in again
+    unnamed = demo("run", str(file), "--yes")
+    assert unnamed.returncode == 2 and one_line(unnamed).endswith(f"(run `etcdtui run {file} demo`)")
     done = demo("run", str(file), "demo", "--yes")
     assert done.returncode == 0, done.stderr
 
