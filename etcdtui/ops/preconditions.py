@@ -36,6 +36,7 @@ from etcdtui.ops.actions.recovery.rebuilt_nodes import check_rebuilt_nodes
 from etcdtui.ops.actions.recovery.salvage import check_salvage_needed
 from etcdtui.ops.actions.settings.new_settings import check_new_settings
 from etcdtui.ops.actions.settings.v2_default import check_v2_stays_on
+from etcdtui.ops.actions.tls.plain_clients import check_no_plain_clients
 from etcdtui.ops.actions.undelete.plan import check_undelete_fits
 from etcdtui.ops.arguments.access import CanChangeUsers, ClientsKeepAccess, EnableAuth
 from etcdtui.ops.arguments.backups import SnapshotOfCluster, UndeleteFits
@@ -98,6 +99,7 @@ from etcdtui.ops.arguments.rolling import (
     SwitchVersion,
 )
 from etcdtui.ops.arguments.settings import EndpointsStay, Reconfigure
+from etcdtui.ops.arguments.tls import NoPlainClients
 from etcdtui.ops.engine.answers import ROOM_FOR_RESTORE, WRITES_KEPT
 from etcdtui.ops.engine.preconditions import Precondition, Repeat, check_harms
 from etcdtui.ops.shared.checks.disk_space import check_database_space
@@ -265,6 +267,8 @@ PRECONDITIONS = (
     Precondition(CanLead.name, (CanLead,), check_can_lead, Repeat.ONLY_BEFORE_STEP, is_live=True),
     # -- by the arguments that a step lists: members
     Precondition(EndpointsStay.name, (EndpointsStay,), check_endpoints_stay, Repeat.NEVER, is_slow=_always),
+    Precondition(NoPlainClients.name, (NoPlainClients,), check_no_plain_clients,
+                 Repeat.NEVER, is_slow=_always),
     Precondition(EtcdAllows.name, (EtcdAllows,), check_etcd_allows, Repeat.ONLY_BEFORE_STEP, is_live=True),
     Precondition(QuorumAfterChange.name, (QuorumAfterChange,), check_quorum_after_change,
                  Repeat.ONLY_BEFORE_STEP, is_live=True),

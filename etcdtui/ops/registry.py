@@ -17,6 +17,7 @@ from etcdtui.ops.actions.recovery import actions as recovery_actions
 from etcdtui.ops.actions.recovery import salvage, take_over
 from etcdtui.ops.actions.settings import harden
 from etcdtui.ops.actions.settings import set_unset as settings
+from etcdtui.ops.actions.tls import enable as tls
 from etcdtui.ops.engine.action import Action
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.shared.saving.first_snapshot import with_no_save
@@ -55,6 +56,7 @@ ACTIONS: tuple[Action, ...] = (
     maintenance_actions.DISARM_ALARM,
     harden.HARDEN,
     CLEANUP,
+    tls.ENABLE,
     certs_actions.RENEW,
     certs_actions.RENEW_KUBEADM,
     with_no_save(certs_actions.ROTATE_CA),

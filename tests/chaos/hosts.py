@@ -14,7 +14,7 @@ from etcdtui.config.load import load
 from etcdtui.errors import ProviderError
 from etcdtui.providers.factory import open_provider
 from etcdtui.providers.ssh.provider import SshProvider
-from tests.chaos.operations import PEER_TLS
+from tests.chaos.operations import NO_PEER_TLS, PEER_TLS
 from tests.chaos.stage import Stage
 from tests.cli.command import Cli
 from tests.labs.hosts.clusters import OLDER, LabCluster
@@ -41,7 +41,20 @@ class HostStage(Stage):
 
     def etcdctl(self, *args: str, urls: list[str] | None = None) -> str:
         """Run etcdctl on the jump host, which can reach all members."""
-        return self.cluster.etcdctl_from_jump(urls or self.urls(), *args)
+        urls = urls or self.urls()
+        if not any(url.startswith("https:") for url in urls):
+            return self.cluster.etcdctl_from_jump(urls, *args)
+
+        flags = []
+        for flag, name in (("cacert", "ca"), ("cert", "client"), ("key", "client-key")):
+            file = self.cli.root / "data/etcdtui/pki" / NAME / f"{name}.pem"
+            shutil.copy(file, self.lab.jump.root / "root")
+            flags.append(f"--{flag}=/root/{file.name}")
+        # While TLS is being turned on, the members differ, and etcdctl takes only one scheme.
+        if "status" not in args:
+            return self.cluster.etcdctl_from_jump(urls[:1], *flags, *args)
+        answers = (self.cluster.etcdctl_from_jump([url], *flags, *args) for url in urls)
+        return json.dumps([status for answer in answers for status in json.loads(answer)])
 
     def save(self, file: Path) -> None:
         """Save a snapshot on the jump host and move it to `file`."""
@@ -115,7 +128,8 @@ class HostStaging:
         lab, cli = self._lab, Cli(root)
         lab.power_on(list(lab.machines))
         # Only etcd 3.4 is upgraded, and the version of a static pod cannot be changed.
-        kinds = self._kinds or self._random.choice(KINDS[:1] if version == "3.4" else KINDS)
+        has_only_units = version == "3.4" or NO_PEER_TLS in options
+        kinds = self._kinds or self._random.choice(KINDS[:1] if has_only_units else KINDS)
         cluster = LabCluster(lab, kinds, options=options)
         if PEER_TLS in options:
             cluster = TlsCluster(lab, kinds, Authority(), clients=False)

@@ -2,7 +2,7 @@
 
 import contextlib
 import mmap
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -126,20 +126,23 @@ ROTATION = (
 )
 PEER_TLS = "--peer-client-cert-auth=true"
 """With this option, the hosts lab gives the members peer certificates that expire soon."""
+ENABLING = (["certs", "enable"], ["certs", "enable"], ["certs", "enable", "--clients-use-tls"])
+NO_PEER_TLS = "--peer-client-cert-auth=false"
+"""With this option, the hosts lab uses no static pods, which `certs enable` refuses."""
 
 
-def _rotation(number: int) -> Operation:
-    """Return one round of a CA rotation. The earlier rounds run undisturbed."""
+def _round(name: str, rounds: Sequence[list[str]], option: str, number: int) -> Operation:
+    """Return one round of an operation. The earlier rounds run undisturbed."""
 
     def prepare(stage: Stage) -> None:
-        for argv in ROTATION[: number - 1]:
+        for argv in rounds[: number - 1]:
             code, output = stage.run(*argv, stage.profile, "--yes")
             assert code == 0, output
         # The trial finds its steps in the audit log.
         stage.cli.audit.unlink(missing_ok=True)
 
-    name = f"certificates: CA round {number}"
-    return Operation(name, lambda _s: ROTATION[number - 1], prepare, options=(PEER_TLS,), local=False)
+    name = f"certificates: {name} round {number}"
+    return Operation(name, lambda _s: rounds[number - 1], prepare, options=(option,), local=False)
 
 
 QUOTA = "--quota-backend-bytes=16000000"
@@ -162,7 +165,8 @@ OPERATIONS: tuple[Operation, ...] = (
     ),
     Operation("update peer URLs", _another_port),
     Operation("certificates: renew", lambda _s: ["certs", "renew"], options=(PEER_TLS,), local=False),
-    *map(_rotation, (1, 2, 3)),
+    *(_round("CA", ROTATION, PEER_TLS, number) for number in (1, 2, 3)),
+    *(_round("TLS", ENABLING, NO_PEER_TLS, number) for number in (1, 2, 3)),
     Operation("change settings", lambda _s: ["settings", "set", "quota-backend-bytes=3GiB", "max-wals=6"]),
     Operation("change an address", _host_name, local=False),
     Operation("compact", lambda _s: ["compact", "--keep", "10"], _fill),

@@ -11,8 +11,8 @@ from tests.examples.documented import ROOT, arguments, commands, help_examples, 
 LOCAL = sorted(ROOT.glob("tests/examples/test_*.py"))
 IN_LABS = sorted(ROOT.glob("tests/labs/*/test_examples.py"))
 NEED_A_LAB = {
-    "allow-api-servers", "bootstrap", "certs renew", "certs renew-kubeadm", "certs rotate-ca",
-    "change-address", "destroy", "doctor", "harden",
+    "allow-api-servers", "bootstrap", "certs enable", "certs renew", "certs renew-kubeadm",
+    "certs rotate-ca", "change-address", "destroy", "doctor", "harden",
 }  # fmt: skip
 PLACEHOLDERS = {"PROFILE": "prod", "NAME": "prod"}
 

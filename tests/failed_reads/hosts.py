@@ -270,6 +270,7 @@ def failures(hosts: Hosts) -> Iterator[Situation]:
     restore = f"restore snapshot={hosts.root}/saved.db"
     rolling = (
         "upgrade version=3.6.17 install_command=true",
+        "certs-enable",
         f"change-address addresses=n2={_SPARE_ADDRESS} ca_key={hosts.root}/ca.key",
     )
     renew = f"certs-renew ca_key={hosts.root}/ca.key"

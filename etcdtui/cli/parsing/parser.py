@@ -30,6 +30,7 @@ lazy from etcdtui.cli.commands.undelete import add_commands
 lazy from etcdtui.cli.parsing.action_arguments import add_action, add_actions
 lazy from etcdtui.ops.actions.certs.actions import RENEW, RENEW_KUBEADM, ROTATE_CA
 lazy from etcdtui.ops.actions.settings.set_unset import SET, UNSET
+lazy from etcdtui.ops.actions.tls.enable import ENABLE
 
 EPILOG = """\
 Exit codes: 0 healthy or done, 1 unhealthy or failed, 2 invalid usage or configuration,
@@ -252,16 +253,19 @@ def _actions(commands: Subparsers, only: str | None = None) -> list[Parser]:
 
 
 def _certs(commands: Subparsers) -> None:
-    certs = add_command(commands, "certs", "list or renew the certificates, or rotate their CA")
+    certs = add_command(commands, "certs", "turn on TLS, list or renew certificates, or rotate their CA")
     certs.examples = ("certs prod",)
     certs.default_verb = "list"
-    verbs = certs.add_subparsers(dest="verb", metavar="list|renew|renew-kubeadm|rotate-ca", required=True)
+    names = "list|enable|renew|renew-kubeadm|rotate-ca"
+    verbs = certs.add_subparsers(dest="verb", metavar=names, required=True)
     listed = add_command(verbs, "list", "list all certificates and their problems (the default)")
     listed.examples = ("certs list --all -o json",)
     listed.set_defaults(command="certs list")
     add_target(listed)
     add_several(listed)
     add_table_output(listed)
+    enable = add_action(verbs, ENABLE, "enable")
+    enable.examples = ("certs enable prod", "certs enable prod --clients-use-tls")
     renew = add_action(verbs, RENEW, "renew")
     renew.examples = ("certs renew prod --ca-key ca-key.pem", "certs renew prod --from new-certs/")
     add_action(verbs, RENEW_KUBEADM, "renew-kubeadm").examples = ("certs renew-kubeadm prod",)

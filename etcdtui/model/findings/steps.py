@@ -97,8 +97,10 @@ _BY_STEP: dict[Step, tuple[Code, ...]] = {
     "grant the role root to the user in the API server's certificate": (Code.REJECTED_BY_AUTH,),
     _OnNodes("correct the API server's flags or its kubelet, and restart it"):
         (Code.API_SERVER_DISCONNECTED, Code.API_SERVER_NOT_READY),
-    "let only the members and their clients reach the ports, or restore a snapshot into a new cluster "
-    "with `tls: generated`": (Code.OPEN_TO_NETWORK,),
+    Instruction(
+        "turn on TLS, one member at a time, with", (Command("certs enable"),),
+        otherwise="turn on TLS with client certificates, or let only members and clients reach the ports",
+    ): (Code.OPEN_TO_NETWORK,),
     # Disks and the database.
     _OnNodes("free space or enlarge the disk, but delete none of etcd's files"):
         (Code.DISK_SPACE_LOW, Code.DISK_FULL),

@@ -98,6 +98,11 @@ _REPLAYED_LEARNER = _Issue(
 _PROMOTED_BY_UPDATE = _Issue(
     "makes a learner a voter when its peer URLs are changed", "3.4.0<3.5.31 3.6.0<3.6.12"
 )
+_SHARED_PORT = _Issue(
+    # etcd issue 15495: a race at each start.
+    "can reject all plain gRPC clients on a port that also serves TLS",
+    "0.0<3.4.25 3.5.0<3.5.8",
+)
 _KILLED_UNDER_LOAD = _Issue("can corrupt its data when killed under load", "3.5.0<3.5.3")
 _CRASHED_ALONE = _Issue(
     "can lose an acknowledged write when it crashes as the only member", "0.0<3.4.21 3.5.0<3.5.5"
@@ -208,6 +213,11 @@ def learner_fault(versions: Iterable[Version]) -> str:
 def promotes_by_update(versions: Iterable[Version]) -> Version | None:
     """Return the first of these versions that promotes a learner when its peer URLs change, or None."""
     return next((version for version in versions if _PROMOTED_BY_UPDATE.fixed(version)), None)
+
+
+def can_share_port(version: Version) -> bool:
+    """Return whether one client port reliably serves both plain HTTP and TLS."""
+    return _SHARED_PORT.fixed(version) is None
 
 
 def safe_defrag(version: Version) -> Version | None:

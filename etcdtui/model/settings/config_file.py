@@ -152,8 +152,9 @@ def changed_file(text: str, changes: Mapping[str, object]) -> str:
     """
     expected = _apply_changes(text, changes)
     node = _read(text)[1]
+    top_level = {name: expected.get(name) for name in map(_top_level_key, changes)}
     with contextlib.suppress(ValueError):
-        edited = _edit_in_place(text, node, changes)
+        edited = _edit_in_place(text, node, top_level)
         if load(edited) == expected:
             return edited
     return regenerate_config(text, changes)
@@ -171,11 +172,16 @@ def _apply_changes(text: str, changes: Mapping[str, object]) -> dict[str, Any]:
     content = load(text)
     for name, value in changes.items():
         if nested := _NESTED.fullmatch(name):
-            section = f"{nested[1] or 'client-'}transport-security"
+            section = _top_level_key(name)
             content[section] = _with_value(content.get(section), nested[2], value)
         else:
             content = _with_value(content, name, value)
     return content
+
+
+def _top_level_key(name: str) -> str:
+    nested = _NESTED.fullmatch(name)
+    return f"{nested[1] or 'client-'}transport-security" if nested else name
 
 
 def _with_value(mapping: Any, name: str, value: object) -> dict[str, Any]:

@@ -1,6 +1,7 @@
 """The form that etcd demands of the URLs in its settings (``types.NewURLs``)."""
 
 import re
+from collections.abc import Collection
 
 _SCHEME = re.compile(r"(?i)https?://")
 _PORT = re.compile(r":\d*$")
@@ -44,3 +45,31 @@ def valid_urls(text: str) -> tuple[str, ...]:
     """Return the URLs of a setting, or none if etcd rejects it: its hosts and ports would be guesses."""
     urls = split_urls(text)
     return () if any(map(url_repair, urls)) else urls
+
+
+def is_plain(url: str) -> bool:
+    return url.startswith("http://")
+
+
+def with_tls(url: str) -> str:
+    return f"https{url.removeprefix('http')}" if is_plain(url) else url
+
+
+def _host_of(url: str) -> str:
+    return _PORT.sub("", url.partition("://")[2])
+
+
+def lacking_tls(urls: Collection[str]) -> tuple[str, ...]:
+    """Return the plain URLs whose host has no URL with TLS."""
+    hosts = {_host_of(url) for url in urls if url.startswith("https://")}
+    return tuple(url for url in urls if is_plain(url) and _host_of(url) not in hosts)
+
+
+def preferring_tls(urls: Collection[str]) -> tuple[str, ...]:
+    """Drop each plain URL whose host also serves TLS, as it does while TLS is being turned on."""
+    return tuple(url for url in urls if not is_plain(url) or url in lacking_tls(urls))
+
+
+def has_tls_only_host(urls: Collection[str]) -> bool:
+    hosts = {_host_of(url) for url in urls if is_plain(url)}
+    return any(url.startswith("https:") and _host_of(url) not in hosts for url in urls)

@@ -190,8 +190,9 @@ def file_values(changes: Changes, present: Container[str]) -> dict[str, object]:
         "size": int, "number": int, "milliseconds": int, "duration": go_nanoseconds,
         "boolean": lambda text: text == "true", "list": lambda text: text.split(","),
     }  # fmt: skip
+    types = TYPES | dict.fromkeys(("client-cert-auth", "peer-client-cert-auth"), "boolean")
     values: dict[str, object] = {
-        FILE_KEYS.get(name, name): value and convert.get(TYPES.get(name, ""), str)(value)  # type: ignore[operator]
+        FILE_KEYS.get(name, name): value and convert.get(types.get(name, ""), str)(value)  # type: ignore[operator]
         for name, value in changes.items()
     }
     if changes.get(RETENTION) and MODE not in changes and MODE not in present:

@@ -16,4 +16,5 @@ from etcdtui.ops.arguments import (  # noqa: F401
     recovery,
     rolling,
     settings,
+    tls,
 )

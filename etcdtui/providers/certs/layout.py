@@ -1,5 +1,6 @@
 """The locations of the TLS files of a node, so that they can be renewed."""
 
+import posixpath
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import NamedTuple
@@ -7,6 +8,9 @@ from typing import NamedTuple
 from etcdtui.errors import CannotPlan
 from etcdtui.providers.certs.neighbors import Neighbor
 from etcdtui.providers.settings.node_config import NodeConfig, tls_paths
+
+OWN_DIRECTORY = "etcdtui-certs"
+"""Has a directory for each member, with the files that `certs enable` installs on a host."""
 
 
 class PublicFile(NamedTuple):
@@ -46,3 +50,9 @@ def own_paths(config: NodeConfig) -> dict[str, str]:
     """Return the files that etcdtui may replace: all except CRLs and those for a discovery cluster."""
     paths = tls_paths(config.settings)
     return {name: path for name, path in paths.items() if "crl" not in name and "discovery" not in name}
+
+
+def own_directory_of(file: str) -> str:
+    """Return the directory of a file if `certs enable` has created it, or else an empty string."""
+    directory = posixpath.dirname(file)
+    return directory if posixpath.basename(posixpath.dirname(directory)) == OWN_DIRECTORY else ""

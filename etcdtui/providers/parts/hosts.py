@@ -15,6 +15,7 @@ from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.providers.setup.host_setup import HostSetup
 
 if TYPE_CHECKING:
+    from etcdtui.model.observed.connections import ClientConnection
     from etcdtui.model.observed.mounts import MissingMount
     from etcdtui.model.unknown import Unknown
     from etcdtui.providers.offline.data_dir import StoredData
@@ -232,6 +233,15 @@ class HostAccess(Protocol):
 
     def resolve_on(self, node: str, name: str) -> tuple[str, ...]:
         """Return the IP addresses of a DNS name, as the node resolves it."""
+
+    def tls_directory(self, node: str) -> str:
+        """Return the place for a member's first certificates; empty if etcd would not see it. May prompt."""
+
+    def create_tls_directory(self, node: str, path: str, pid: int | None) -> None:
+        """Create that directory for the account of etcd's process. Without a process, it must exist."""
+
+    def client_connections(self, node: str, ports: Collection[int]) -> tuple[ClientConnection, ...]:
+        """Watch a node's ports for some seconds. Raises ProviderError if that is not possible."""
 
     def tarball_checksum(self, path: str) -> str:
         """Return the SHA-256 of a local release tarball. Raises ProviderError if it is not one."""

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import Concatenate, Protocol
 
@@ -67,6 +68,7 @@ lazy from etcdtui.providers.ssh.host.settings.addresses import host_addresses
 lazy from etcdtui.providers.ssh.host.settings.node_config import read_config, read_launch, read_next_settings
 lazy from etcdtui.providers.ssh.host.settings.recreate import recreate_steps
 lazy from etcdtui.providers.ssh.host.settings.trial_start import try_settings
+lazy from etcdtui.providers.ssh.host.tls import connections, own_directory
 lazy from etcdtui.providers.ssh.host.tls.certificates import sign
 lazy from etcdtui.providers.ssh.host_list import plan_add_host, plan_drop_host, take_hosts
 lazy from etcdtui.providers.ssh.host_setup import Setup
@@ -362,6 +364,9 @@ class SshSettings(_Part):
 
 
 class SshHostAccess(_Part):
+    tls_directory = _delegate(lambda host: partial(own_directory.tls_directory, host))
+    create_tls_directory = _delegate(lambda host: partial(own_directory.create_tls_directory, host))
+    client_connections = _delegate(lambda host: partial(connections.client_connections, host))
     resolve_on = _delegate(lambda host: host.reconfiguration.resolve)
 
     def container_exec(self, node: str) -> tuple[str, ...]:

@@ -32,6 +32,7 @@ from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
 from etcdtui.etcd.rpc import dial
 from etcdtui.etcd.sockets import address_of
 from etcdtui.model.text import sanitize
+from etcdtui.providers.certs.layout import own_directory_of
 from etcdtui.providers.endpoints import is_tls, target
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.commands.shell import SAFELY
@@ -534,8 +535,8 @@ def etcdctl_endpoint(
 def tls_files(host: EtcdHost, configured: HostTls | None) -> HostTls | None:
     """Return the paths of the TLS files on the host, or None if etcd does not use TLS.
 
-    In order of preference: the profile's paths, the distribution's or kubeadm's files, the files in
-    the host's ``ETCDCTL_*`` variables, or only the CA that etcd trusts.
+    In order of preference: the profile's paths, the files of the distribution, kubeadm or `certs enable`,
+    the files in the host's ``ETCDCTL_*`` variables, or only the CA that etcd trusts.
     """
     if configured is None:
         return _detected_files(host)
@@ -555,6 +556,8 @@ def _detected_files(host: EtcdHost) -> HostTls | None:
         return HostTls(
             f"{KUBEADM}/ca.crt", f"{KUBEADM}/healthcheck-client.crt", f"{KUBEADM}/healthcheck-client.key"
         )
+    if directory := own_directory_of(trusted_ca):
+        return HostTls(trusted_ca, f"{directory}/client.pem", f"{directory}/client-key.pem")
     variables = host.etcdctl_variables()
 
     def path(name: str, v2_name: str) -> str:

@@ -30,7 +30,7 @@ from etcdtui.etcd.sockets import delete_directory, make_directory, new_path
 from etcdtui.model.cluster import DEFAULT_TIMEOUT, ClusterState, Member, Node, RunState
 from etcdtui.model.health import Finding
 from etcdtui.model.location import Location
-from etcdtui.model.settings.urls import bracketed
+from etcdtui.model.settings.urls import bracketed, has_tls_only_host, preferring_tls
 from etcdtui.model.state.advertised import CLIENT_PORT, is_loopback
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.state.membership import member_by_urls
@@ -47,7 +47,7 @@ from etcdtui.providers.ssh.location import location_of
 from etcdtui.providers.ssh.stopped.background import StoppedMembers
 from etcdtui.tasks import Tasks
 lazy from etcdtui.model.findings.hosts import drift
-lazy from etcdtui.providers.certs.layout import TlsLayout
+lazy from etcdtui.providers.certs.layout import TlsLayout, own_directory_of
 lazy from etcdtui.providers.offline.boot import BootSite
 lazy from etcdtui.providers.settings.comebacks import read_comebacks
 lazy from etcdtui.providers.ssh import peers, this_host
@@ -515,6 +515,12 @@ class SshProvider(Provider, LoggedIn):
     def _urls(self, host: EtcdHost) -> tuple[str, ...]:
         """Return the client URLs of a host's etcd; see `EtcdHost.own_urls`."""
         host_urls = tuple(host.own_urls())
+        if (
+            self._tls
+            or self.host_tls(host)
+            or own_directory_of(host.etcd.settings.get("trusted-ca-file", ""))
+        ):
+            host_urls = preferring_tls(host_urls)
         # A loopback URL beside another one is the same on every host, so it names none of them.
         distinct = tuple(url for url in host_urls if not is_loopback(url))
         return distinct or host_urls or self._inventory.member_urls.get(host.id) or (self._default_url(host),)
@@ -621,9 +627,9 @@ class SshProvider(Provider, LoggedIn):
             host.forget_client_tls()
 
     def login(self) -> Login:
-        urls = [url for host in self._inventory.by_id.values() for url in host.etcd.client_urls]
+        urls = [host.etcd.client_urls for host in self._inventory.by_id.values()]
         configured = self._tls is not None or self.profile.host_tls is not None
-        self._login.tls_only = configured or any(url.startswith("https:") for url in urls)
+        self._login.tls_only = configured or any(map(has_tls_only_host, urls))
         return self._login
 
     def socket_path(self) -> Path:

@@ -104,7 +104,7 @@ umount /var/lib/etcd/default 2>/dev/null; [ -e /opt/gone ] && mv /opt/gone /opt/
 rm -rf /var/lib/etcd/* /var/lib/etcd.* /var/lib/containerd /srv/kv* /home/*/etcd* /home/*/.local \
     /etc/kubernetes /var/log/pods /etc/systemd/system/kvstore.service* /etc/systemd/system/kubelet.service \
     /etc/systemd/system/etcd.service* /run/systemd/system/*.service.d /etc/default/etcd* \
-    /usr/local/sbin/kubelet
+    /usr/local/sbin/kubelet /etc/etcdtui-certs
 # As the package has made it: a pod or a test may have taken it away.
 mkdir -p /var/lib/etcd; chown etcd: /var/lib/etcd
 # A diagnosis would report the errors that an earlier cluster has logged.

@@ -293,6 +293,15 @@ def test_certificates(shell, hosts, tls):
     application.etcdctl("put", "bundle", "1")
 
 
+def test_turning_on_tls(shell, prod):
+    assert "round 1 of 3" in shell.run("etcdtui certs enable prod")
+    assert "round 2 of 3" in shell.run("etcdtui certs enable prod")
+    prod.etcdctl("put", "plain", "1")
+    shell.run("etcdtui certs enable prod --clients-use-tls")
+    with pytest.raises(RuntimeError):
+        prod.etcdctl("put", "plain", "2")
+
+
 def test_endpoints_with_tls(shell, hosts, tls):
     for name, text in zip(
         ("ca.pem", "me.pem", "me-key.pem"), (tls.ca.cert, *tls.ca.issue("me")), strict=True

@@ -119,7 +119,7 @@ def _best_match(
     def rank(path: Path) -> tuple[bool, ...]:
         text = str(path.relative_to(directory))
         new = chains[path][0]
-        named = {name for names in members.values() for name in names if _mentions(text, name)}
+        named = {name for names in members.values() for name in names if mentions(text, name)}
         words = set(re.findall("[a-z]+", text))
         same_file = path.name == PurePath(leaf.file.path).name
         same_subject = old is not None and new.subject == old.subject
@@ -147,7 +147,7 @@ def _best_match(
     return best if best is not None and rank(best)[0] else None
 
 
-def _mentions(path: str, name: str) -> bool:
+def mentions(path: str, name: str) -> bool:
     """Return whether a path has a name as a whole word: ``n1`` is in ``n1_peer.pem``, not in ``n10.pem``."""
     return re.search(rf"(?<![^\W_]){re.escape(name)}(?![^\W_])", path) is not None
 

@@ -23,7 +23,7 @@ def plan_update_peer_urls(request: Request) -> Plan:
     name = sanitize(row.name)
     if sorted(urls) == sorted(member.peer_urls):
         raise AlreadyDone(f"{name} already has {', '.join(urls)}")
-    update = _update_step(row, member, urls, _update_step(row, member, member.peer_urls, None))
+    update = update_step(row, member, urls, update_step(row, member, member.peer_urls, None))
     who = OfMember(member.id, urls, row.node.name if row.node is not None else None)
     steps = [update] if member.is_learner else [update, members_steps.joined_step(name, who)]
     what = f"the peer URLs of {name} to {sanitize(', '.join(urls))}"
@@ -44,7 +44,7 @@ def check_stays_learner(facts: Facts) -> Answers:
             yield Refusal(f"{sanitize(row.name)} is a learner, and {effect}", hint=hint)
 
 
-def _update_step(row: EndpointRow, member: Member, urls: tuple[str, ...], undo: Step | None) -> Step:
+def update_step(row: EndpointRow, member: Member, urls: tuple[str, ...], undo: Step | None) -> Step:
     return Step.of(
         UpdatePeerUrls(member.id, urls),
         f"set the peer URLs of {sanitize(row.name)} to {sanitize(', '.join(urls))}",

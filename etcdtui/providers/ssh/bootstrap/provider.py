@@ -27,6 +27,7 @@ from etcdtui.model.bootstrap.plan import (
 )
 from etcdtui.model.notes import StepResult, warning
 from etcdtui.model.settings import etcd_config
+from etcdtui.model.settings.urls import preferring_tls
 from etcdtui.model.state.advertised import CLIENT_PORT
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import Prompter
@@ -136,7 +137,7 @@ class SshBootstrapProvider(SshProvider):
         # The member table still has a member that was removed. Its decommissioned host is not down.
         listed = self._listed_urls
         free = {host.name for host in hosts if host.available} if listed else set()
-        urls = dict.fromkeys([*planned, *advertised])
+        urls = preferring_tls(dict.fromkeys([*planned, *advertised]))
         return tuple(url for url in urls if url in listed or self._planned_host_for(url) not in free)
 
     def _default_url(self, host: EtcdHost) -> str:

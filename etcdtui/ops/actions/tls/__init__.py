@@ -1,0 +1,1 @@
+"""Turning on TLS in a running cluster."""
