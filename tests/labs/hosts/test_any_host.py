@@ -75,6 +75,37 @@ def test_leader_moves_to_a_blank_host_that_takes_its_place_in_the_profile(lab, b
 
 
 @pytest.mark.long
+def test_console_takes_the_name_of_a_host_in_its_forms(lab, by_hand, cli, tmp_path):
+    by_hand.up(folder=FOLDER)
+    file = cli.config(PROFILE)
+
+    def see(text):
+        console.wait_for(text, 60)
+        print(console.picture)
+
+    console = Console(tmp_path, "grow", ["launch", "prod"], cli.environ(), (80, 24))
+    with contextlib.closing(console), under_writer(lab, "n1", "n2", "n3", "n4"):
+        see("3 of 3 voters healthy")
+        console.press("a")
+        see("Enter: review")
+        console.press("n44", "Enter")
+        see("(?s)cannot log in.*Enter: review")
+        console.press("End", "BSpace", "BSpace", "BSpace", "n4", "Enter")
+        see("y: run")
+        console.press("Escape")
+        see("c health")
+        assert file.read_text() == PROFILE
+
+        console.press("S")
+        see("Enter: review")
+        console.press("4", "Tab", "op@n4", "Enter")
+        see("y: run")
+        console.press("y")
+        see("Done")
+    assert file.read_text() == f"{PROFILE}      - op@n4\n"
+
+
+@pytest.mark.long
 def test_unusable_hosts_are_refused_in_one_line(lab, by_hand, cli):
     by_hand.up(folder=FOLDER)
     file = cli.config(PROFILE)
@@ -134,34 +165,3 @@ def test_lost_host_of_a_tls_cluster_is_replaced_by_a_saved_plan(lab, by_hand, cl
         assert "3 of 3 voters healthy" in succeeds(cli("status", "prod"))
     assert "discover: true" in file.read_text()
     assert members(by_hand, "n4") == ["n1", "n2", "n4"]
-
-
-@pytest.mark.long
-def test_console_takes_the_name_of_a_host_in_its_forms(lab, by_hand, cli, tmp_path):
-    by_hand.up(folder=FOLDER)
-    file = cli.config(PROFILE)
-
-    def see(text):
-        console.wait_for(text, 60)
-        print(console.picture)
-
-    console = Console(tmp_path, "grow", ["launch", "prod"], cli.environ(), (80, 24))
-    with contextlib.closing(console), under_writer(lab, "n1", "n2", "n3", "n4"):
-        see("3 of 3 voters healthy")
-        console.press("a")
-        see("Enter: review")
-        console.press("n44", "Enter")
-        see("(?s)cannot log in.*Enter: review")
-        console.press("End", "BSpace", "BSpace", "BSpace", "n4", "Enter")
-        see("y: run")
-        console.press("Escape")
-        see("c health")
-        assert file.read_text() == PROFILE
-
-        console.press("S")
-        see("Enter: review")
-        console.press("4", "Tab", "op@n4", "Enter")
-        see("y: run")
-        console.press("y")
-        see("Done")
-    assert file.read_text() == f"{PROFILE}      - op@n4\n"
