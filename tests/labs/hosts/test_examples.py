@@ -7,7 +7,7 @@ import shutil
 
 import pytest
 
-from etcdtui.exit_codes import FAILED, INVALID, REFUSED, WARNINGS
+from etcdtui.exit_codes import FAILED, REFUSED, WARNINGS
 from tests.examples.judge import Judge
 from tests.examples.shell import HEALTHY, shell
 from tests.labs.hosts.bare import VERSION, bare, tarball
@@ -170,13 +170,23 @@ def test_new_member(shell, hosts):
         prod = judge_of(cluster)
         shell.cli.env["XDG_STATE_HOME"] = str(shell.home / line.split()[2])
         shell.configure(prod=PROFILE, hosts=PROFILE)
-        assert "to the profile's hosts" in shell.run(line, INVALID)
-
-        with_spare = {"kind": "ssh", "hosts": ["n1", "n2", "n3", "n4"]}
-        shell.configure(prod=with_spare, hosts=with_spare)
         shell.run(line)
         assert hosts.spare.address in prod.url("m5")
         prod.assert_serves(4)
+
+
+def test_growing_and_moving_onto_hosts_that_the_profile_lacks(shell, hosts):
+    cluster = LabCluster(hosts, ["unit"] * 3)
+    cluster.up()
+    prod = judge_of(cluster)
+    shell.run("etcdtui remove-member n2 prod")
+    shell.run("etcdtui remove-member n3 prod")
+
+    shell.configure(prod={**PROFILE, "hosts": ["n1"]})
+    shell.run("etcdtui scale 3 prod --node n2,n3")
+    prod.assert_serves()
+    shell.run("etcdtui replace-member n3 prod --node n4")
+    assert sorted(prod.members()) == ["n1", "n2", "n4"]
 
 
 def test_settings_and_cleanup(shell, hosts, prod):
