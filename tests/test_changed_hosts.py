@@ -72,6 +72,9 @@ def change_hosts(hosts):
 
         perform("stop", "stop-node")
         perform("start", "start-node")
+        ends = (record for record in session.audit.read() if record["phase"] == "end")
+        starts = [record["outcome"] for record in ends for line in record["commands"] if "start `" in line]
+        assert starts == ["done"] * 3, "the audit log has only the starts that have run"
     return seen
 
 

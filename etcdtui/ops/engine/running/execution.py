@@ -207,8 +207,15 @@ class Execution:
             return self._run_executor(index)
 
     def _run_executor(self, index: int) -> StepResult:
-        with observed_by(self.commands_of(index)), self._comparisons.around(index):
-            return execute(self._run.plan.steps[index], self._run.context, self._executors)
+        commands = self.commands_of(index)
+        earlier = list(commands.unreviewed), list(commands.starts)
+        try:
+            with observed_by(commands), self._comparisons.around(index):
+                return execute(self._run.plan.steps[index], self._run.context, self._executors)
+        except FactsChanged:
+            # The commands of this attempt have not run.
+            commands.unreviewed, commands.starts = earlier
+            raise
 
     def end_steps_ahead(self) -> None:
         """Log the companions of a failed step. They were not verified, so `resume` checks them."""

@@ -6,7 +6,7 @@ from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.commands.batch import Command
 from etcdtui.providers.ssh.host.detect.mounts import FSTAB
-from etcdtui.providers.ssh.host.host import Host
+from etcdtui.providers.ssh.host.host import RECORDS, Host
 from etcdtui.providers.ssh.host.service.managers import manager_of
 
 _STAMP = Script(script_file(__name__, "stamp.sh"), needs="stat", optional="od systemctl")
@@ -26,4 +26,5 @@ def stamp_command(host: Host, *, expects_exit: bool = False) -> Command | None:
 
     pid = None if expects_exit else known.pid(host.configured)
     wal_dir = etcd.wal_dir or f"{etcd.data_dir}/member/wal"
-    return Command(tuple(script(_STAMP, str(pid or ""), etcd.unit, etcd.data_dir, wal_dir, *files)))
+    saved = f"{RECORDS}/{host.record_name}.json"
+    return Command(tuple(script(_STAMP, str(pid or ""), etcd.unit, etcd.data_dir, wal_dir, saved, *files)))

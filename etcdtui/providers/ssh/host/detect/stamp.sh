@@ -1,15 +1,18 @@
 # Prints a text that stays the same while the facts of a survey hold. A serving etcd does not change it.
 # Inputs: etcd's PID, which is empty if it is stopped; its unit or nothing; its data and WAL directories;
-#   then the files that its start depends on.
+#   its saved command, relative to the home of the login account; then the files that its start depends on.
 # Output: only for comparison. It includes the errors for missing files.
 
-pid=$1 unit=$2 data=$3 wal=$4; shift 4
+pid=$1 unit=$2 data=$3 wal=$4 saved=$5; shift 5
 exec 2>&1
 start_time() { echo "started ${20}"; }
 
 read -r boot < /proc/sys/kernel/random/boot_id && echo "$boot" || exit 1
 if [ -z "$pid" ]; then
-    set -- "$@" "$data/member/snap/db" "$wal"/*.wal
+    # Only a tilde finds the home of any account without getent.
+    home=${HOME-}
+    case ${SUDO_USER-} in '' | *[!A-Za-z0-9._@-]*) ;; *) eval "home=~$SUDO_USER";; esac
+    set -- "$@" "$home/$saved" "$data/member/snap/db" "$wal"/*.wal
     for last; do :; done
     # The beginning of a WAL file has the IDs of its cluster and member.
     od -An -v -tx1 -N 128 "$last"
