@@ -1,8 +1,8 @@
 """Writes and reads the team's history on the nodes; see `etcdtui.model.timeline.team`."""
 
-import threading
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
+from concurrent.futures import Future, wait
 from dataclasses import replace
 from functools import partial
 from typing import NamedTuple
@@ -56,7 +56,7 @@ class TeamHistory:
         self._provider = provider
         self._publish = publish
         self._tasks = Tasks("team history")
-        self._writing = threading.Lock()
+        self._writes: Sequence[Future[None]] = ()
 
     def close(self) -> None:
         """Wait for the lines that are being written."""
@@ -68,21 +68,22 @@ class TeamHistory:
         has_begun = result.steps_done or result.outcome in (Outcome.FAILED, Outcome.UNKNOWN)
         lacks_nodes = plan.removes_cluster or (plan.creates_cluster and result.outcome is not Outcome.DONE)
         if has_begun and not lacks_nodes and not only_reads(plan.steps):
-            self._tasks.spawn("write", partial(self._write, _finished(result, began, state)))
+            write = partial(self._write, _finished(result, began, state), self._writes)
+            self._writes = [self._tasks.spawn("write", write)]
 
-    def _write(self, plan: FinishedPlan) -> None:
-        with self._writing:
-            texts, errors = self._on_all(lambda file: file.append([plan.line()]))
-            # A node that is new, or was down, gets the lines that it lacks.
-            wanted = list(merge(texts.values())[0])[-MAX_PLANS:]
+    def _write(self, plan: FinishedPlan, earlier: Sequence[Future[None]]) -> None:
+        # A write replaces the whole file, so two at once could lose a line.
+        wait(earlier)
+        texts, errors = self._on_all(lambda file: file.append([plan.line()]))
+        wanted = list(merge(texts.values())[0])[-MAX_PLANS:]
 
-            def complete(file: HistoryFile) -> str:
-                has = set(texts[file.name].splitlines() if file.name in texts else wanted)
-                missing = [line for line in wanted if line not in has]
-                return file.append(missing) if missing else ""
+        def catch_up(file: HistoryFile) -> str:
+            """A node that is new, or was down, gets the lines that it lacks."""
+            has = set(texts[file.name].splitlines() if file.name in texts else wanted)
+            missing = [line for line in wanted if line not in has]
+            return file.append(missing) if missing else ""
 
-            self._on_all(complete)
-
+        self._on_all(catch_up)
         if errors and not texts:
             text = f"other accounts will not see this plan in the history: {_reasons(errors)}"
             self._publish([Event(time.time(), UNSHARED, Severity.WARNING, text)])
