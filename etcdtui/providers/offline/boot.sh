@@ -80,5 +80,9 @@ until grep -qs "$ready" etcd.log; do pause; done
 ask get '' --from-key --rev="$revision" --limit=1 --keys-only || failed read log
 echo "keys $(cat answer)"
 # Older versions do not hash a revision that was just compacted.
-if ask endpoint hashkv --rev="$revision"; then name=hash; else ask endpoint hashkv || failed read log; name=other-hash; fi
-echo "$name $(cat answer)"
+if ask endpoint hashkv --rev="$revision"; then
+    echo "hash $(cat answer)"
+else
+    ask endpoint hashkv || failed read log
+    echo "other-hash $(cat answer)"
+fi
