@@ -1,6 +1,7 @@
 """Executors for leadership transfers, restarts and version changes."""
 
 from dataclasses import replace
+from functools import partial
 
 from etcdtui.errors import (
     DeadlineExceeded,
@@ -85,6 +86,16 @@ def _upgrade(args: RestartWithVersion, context: Context) -> Done:
     return _upgrade_with_command(args, context) if args.command else upgrade_pod(context.provider, args)
 
 
+def follow_command(node: str, text: str) -> None:
+    """Report the progress of an operator's command, and stop waiting for it if the plan is cancelled."""
+    report_progress(text)
+    try:
+        raise_if_cancelled("")
+    except StepCancelled:
+        problem = f"cancelled, but the command keeps running on {sanitize(node)} and may restart etcd"
+        raise OutcomeUnknown(problem, "resuming the plan waits for it") from None
+
+
 def _upgrade_with_command(args: RestartWithVersion, context: Context) -> StepResult:
     """Run the command while etcd is up, so that a slow or failed download costs no vote."""
     node = args.node
@@ -95,15 +106,7 @@ def _upgrade_with_command(args: RestartWithVersion, context: Context) -> StepRes
     def keeps_quorum() -> bool:
         return quorum_after_loss(quorum, context.fresh()).ok
 
-    def waiting(text: str) -> None:
-        report_progress(text)
-        try:
-            raise_if_cancelled("")
-        except StepCancelled:
-            problem = f"cancelled, but the command keeps running on {sanitize(node)} and may restart etcd"
-            raise OutcomeUnknown(problem, "resuming the plan waits for it") from None
-
-    installed = installation.plan_command(args.command, args.version, waiting).run()
+    installed = installation.plan_command(args.command, args.version, partial(follow_command, node)).run()
     if installation.runs_installed_binary():
         return replace(installed, text=f"{installed.text}, which is running already")
     # The command may have changed the settings, and another member may have failed while it ran.

@@ -55,16 +55,17 @@ def given_commands(request: Request) -> Commands:
         )
     fields = (VersionOptions.declared[name] for name in ("install_command", "undo_command"))
     for field, command in zip(fields, commands, strict=True):
-        hint = "put it into a script on the hosts, and give the script's path"
-        if not command.isprintable() or len(command) > MAX_COMMAND_LENGTH:
-            raise UsageError(
-                f"{field.label}: expected one line of up to {MAX_COMMAND_LENGTH} characters", hint
-            )
-        if without_secrets(command) != command or _TOOL_SECRET.search(command):
-            raise UsageError(
-                f"{field.label}: it seems to contain a password, which the plan would store", hint
-            )
+        require_storable(field.label, command)
     return commands
+
+
+def require_storable(label: str, command: str) -> None:
+    """Raise UsageError unless the review can show an operator's command, and the audit log may have it."""
+    hint = "put it into a script on the hosts, and give the script's path"
+    if not command.isprintable() or len(command) > MAX_COMMAND_LENGTH:
+        raise UsageError(f"{label}: expected one line of up to {MAX_COMMAND_LENGTH} characters", hint)
+    if without_secrets(command) != command or _TOOL_SECRET.search(command):
+        raise UsageError(f"{label}: it seems to contain a password, which the plan would store", hint)
 
 
 def failure_notes(commands: Commands) -> Iterator[Note]:

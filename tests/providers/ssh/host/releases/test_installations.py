@@ -10,7 +10,7 @@ from etcdtui.errors import NodeError
 from etcdtui.providers.ssh.connection.commands.result import CommandResult
 from etcdtui.providers.ssh.connection.commands.shell import Shell
 from etcdtui.providers.ssh.host.detect.detection import DetectedService
-from etcdtui.providers.ssh.host.releases import installation
+from etcdtui.providers.ssh.host.releases import installation, job
 from etcdtui.providers.ssh.host.releases.packages import PACKAGE_OF
 from etcdtui.providers.ssh.host.releases.plain_binary import REPLACE
 from etcdtui.providers.ssh.host.releases.versions import Releases
@@ -88,7 +88,7 @@ def test_dpkg_finds_the_owner_through_a_merged_usr_and_a_linked_directory(tmp_pa
 )
 def test_command_that_does_not_install_the_version_fails(tmp_path, monkeypatch, command, words):
     monkeypatch.setattr(installation, "JOB_DIR", str(tmp_path / "job"))
-    monkeypatch.setattr(installation, "POLL_INTERVAL", 0.1)
+    monkeypatch.setattr(job, "POLL_INTERVAL", 0.1)
     with pytest.raises(NodeError, match=words):
         installation.HostInstallation(releases_in(tmp_path / "bin")).plan_command(command, "3.5.32").run()
 
@@ -101,6 +101,6 @@ def test_command_that_is_slow_to_start_is_not_taken_for_killed(tmp_path, monkeyp
     (tmp_path / "setsid").chmod(0o755)
     monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
     monkeypatch.setattr(installation, "JOB_DIR", str(tmp_path / "job"))
-    monkeypatch.setattr(installation, "POLL_INTERVAL", 0.1)
+    monkeypatch.setattr(job, "POLL_INTERVAL", 0.1)
     with pytest.raises(NodeError, match="exited with 3"):
         installation.HostInstallation(releases_in(tmp_path / "bin")).plan_command("exit 3", "3.5.32").run()
