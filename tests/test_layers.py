@@ -146,6 +146,7 @@ def test_only_the_named_places_in_ops_refuse_outside_the_table() -> None:
         "shared/rolling/executors.py",
         "shared/saving/first_snapshot.py",
         "actions/members/executors.py",
+        "actions/reboot/executors.py",
     }
 
 

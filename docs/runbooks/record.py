@@ -19,8 +19,8 @@ from etcdtui.runtime.demo.drills import DRILLS, stage
 
 BLOCK = re.compile(r"^```console\n\$ (etcdtui .*)\n(?:.*\n)*?```$", re.M)
 CHANGES = (
-    "bootstrap", "certs renew", "free-space", "recover-quorum", "replace-member", "restore", "scale",
-    "start", "start-all", "stop", "stop-all", "undelete",
+    "bootstrap", "certs renew", "free-space", "reboot", "recover-quorum", "replace-member", "restore",
+    "scale", "start", "start-all", "stop", "stop-all", "undelete",
 )  # fmt: skip
 MAX_WIDTH = 170
 MAX_LINES = 32

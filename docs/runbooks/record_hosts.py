@@ -8,7 +8,6 @@ import json
 import os
 import re
 import shutil
-import subprocess
 import sys
 import time
 from collections.abc import Iterator
@@ -33,7 +32,7 @@ REMOVE_ETCD = """
 rm -rf /opt/etcd /usr/bin/etcd /var/lib/etcd /lib/systemd/system/etcd.service /etc/init.d/etcd
 systemctl daemon-reload
 """
-REBOOT_TIMEOUT = 600
+DNF = "/usr/local/bin/dnf"
 
 
 def code_block(text: str, language: str) -> str:
@@ -66,34 +65,18 @@ def tls_cluster(lab: Lab) -> TlsCluster:
     return cluster
 
 
-def run_rebooting_script(lab: Lab, script: str) -> None:
-    """Run a shell script. A machine of the lab exits when it reboots, so boot it again."""
-    argv = ["timeout", "--foreground", str(REBOOT_TIMEOUT), "sh", "-c", script]
-    with subprocess.Popen(argv) as shell:
-        while shell.poll() is None:
-            for machine in lab.nodes:
-                if machine.pid is None:
-                    machine.power(False)
-                    machine.power(True)
-            time.sleep(1)
-    if shell.returncode:
-        raise SystemExit(f"the script exited with {shell.returncode}")
-
-
 def reboot(lab: Lab, text: str) -> str:
-    cluster = tls_cluster(lab)
-    script = code_block(text, "sh")
-    before, after = text.split(script)
-
-    application = Application(cluster)
+    application = Application(tls_cluster(lab))
     application.etcdctl("put", "color", "blue")
 
-    before = with_output(before)
-    run_rebooting_script(lab, script)
-    after = with_output(after)
+    with contextlib.ExitStack() as stack:
+        for machine in lab.nodes:
+            machine.write(DNF, "#!/bin/sh\necho Nothing to do.\n", 0o755)
+            stack.enter_context(machine.without(DNF))
+        text = with_output(text)
 
     require_data(application.etcdctl("get", "color"))
-    return before + script + after
+    return text
 
 
 def expired_certificates(lab: Lab, text: str) -> str:

@@ -32,6 +32,7 @@ from etcdtui.ops.actions.members.readiness import (
 from etcdtui.ops.actions.nodes.start_all import check_start_all
 from etcdtui.ops.actions.nodes.start_stop import check_pod_has_its_turn
 from etcdtui.ops.actions.purge.review import check_purge_is_safe
+from etcdtui.ops.actions.reboot.checks import check_files_survive, check_same_minor, check_session_survives
 from etcdtui.ops.actions.recovery.rebuilt_nodes import check_rebuilt_nodes
 from etcdtui.ops.actions.recovery.salvage import check_salvage_needed
 from etcdtui.ops.actions.settings.new_settings import check_new_settings
@@ -79,6 +80,7 @@ from etcdtui.ops.arguments.nodes import (
     StopAll,
     StopNode,
 )
+from etcdtui.ops.arguments.reboot import RebootHost
 from etcdtui.ops.arguments.recovery import (
     AbandonVolume,
     ArchiveData,
@@ -214,6 +216,9 @@ PRECONDITIONS = (
     Precondition("shared-binary", _CHANGE_VERSION, check_shared_binary, is_slow=_always, leads=True),
     Precondition("restarts", (StopNode, RestartNode, RestartWithVersion, Reconfigure), check_restarts,
                  is_slow=_always),
+    Precondition("session-survives", (RebootHost,), check_session_survives, Repeat.NEVER),
+    Precondition("files-survive", (RebootHost,), check_files_survive),
+    Precondition("same-minor-version", (RebootHost,), check_same_minor),
     Precondition("root-role", NEED_ROOT_ROLE, check_root_role, Repeat.NEVER, is_slow=_always),
     Precondition("same-snapshot", (StageRestore, RestoreNode), check_snapshot_unchanged, Repeat.NEVER),
     Precondition("rebuilt-nodes", (ArchiveData, RestoreNode), check_rebuilt_nodes,

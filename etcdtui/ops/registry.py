@@ -13,6 +13,7 @@ from etcdtui.ops.actions.members import add, peer_urls, remove, scale
 from etcdtui.ops.actions.nodes import start_all
 from etcdtui.ops.actions.nodes import start_stop as nodes
 from etcdtui.ops.actions.purge import actions as purge_actions
+from etcdtui.ops.actions.reboot.action import REBOOT
 from etcdtui.ops.actions.recovery import actions as recovery_actions
 from etcdtui.ops.actions.recovery import salvage, take_over
 from etcdtui.ops.actions.settings import harden
@@ -44,6 +45,7 @@ ACTIONS: tuple[Action, ...] = (
     addresses.CHANGE_ADDRESS,
     with_no_save(scale.SCALE),
     with_no_save(rolling_actions.ROLLING_RESTART),
+    REBOOT,
     with_no_save(settings.SET),
     with_no_save(settings.UNSET),
     with_no_save(rolling_actions.UPGRADE, only_pods=False),

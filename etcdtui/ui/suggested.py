@@ -101,12 +101,13 @@ class Offers(NamedTuple):
         for name, value in command.options or ():
             if (field := fields.get(name)) is None:
                 return None
-            separator = "," if field.is_filter else " " if field.required else ""
+            separator = "," if field.is_filter else " " if field.required or field.is_argument else ""
             options[name] = options[name] + separator + value if separator and name in options else value
             if field.kind is not Kind.SECRET:
                 flag = f"--{name.replace('_', '-')}"
                 is_switch = field.kind is Kind.BOOL and value == "yes"
-                words.append(value if field.required else flag if is_switch else f"{flag}={value}")
+                is_word = field.required or field.is_argument
+                words.append(value if is_word else flag if is_switch else f"{flag}={value}")
         key = "" if options else format_key(self.bound.get(action.id, ""))
         return Offer(action.id, tuple(words), key, action, command.node, tuple(options.items()))
 
@@ -174,7 +175,8 @@ def _parse_words(action: Action, command: Command) -> Command | None:
     fields = {field.name: field for field in action.fields}
     node = ""
     options = list[tuple[str, str]]()
-    required = next((f for f in action.fields if f.required and f.kind is not Kind.SECRET), None)
+    positional = (f for f in action.fields if f.required or f.is_argument)
+    required = next((f for f in positional if f.kind is not Kind.SECRET), None)
     remaining = iter((*command.arguments, *command.flags))
     for word in remaining:
         flag, has_value, value = word.removeprefix("--").partition("=")

@@ -153,6 +153,7 @@ OPERATIONS: tuple[Operation, ...] = (
     Operation("stop a follower", lambda s: ["stop", s.follower()], stops=True),
     Operation("move the leader", lambda s: ["move-leader", s.follower()]),
     Operation("rolling restart", lambda _s: ["rolling-restart"]),
+    Operation("patch and reboot", lambda _s: ["reboot", "--run", "sleep 1"], local=False),
     Operation("upgrade 3.4 to 3.5", lambda _s: ["upgrade", release("3.5")], versions=("3.4",)),
     Operation("add a member", lambda _s: ["add-member"], grows=1),
     Operation("add a voter", lambda _s: ["add-member", "--voter"], grows=1, unstarted=1),

@@ -12,7 +12,7 @@ LOCAL = sorted(ROOT.glob("tests/examples/test_*.py"))
 IN_LABS = sorted(ROOT.glob("tests/labs/*/test_examples.py"))
 NEED_A_LAB = {
     "allow-api-servers", "bootstrap", "certs enable", "certs renew", "certs renew-kubeadm",
-    "certs rotate-ca", "change-address", "destroy", "doctor", "harden",
+    "certs rotate-ca", "change-address", "destroy", "doctor", "harden", "reboot",
 }  # fmt: skip
 PLACEHOLDERS = {"PROFILE": "prod", "NAME": "prod"}
 

@@ -6,7 +6,7 @@ import inspect
 import pytest
 
 from etcdtui.ops.registry import ACTIONS
-from tests.failed_reads import hosts, pods
+from tests.failed_reads import hosts, pods, units
 from tests.failed_reads.changes import Result, Trial, Verdict, verdict_of
 from tests.failed_reads.claims import HEALTHY
 from tests.failed_reads.judge import additions, wrong_answers
@@ -117,4 +117,4 @@ def first_words(module):
 
 def test_every_action_is_in_a_situation_or_has_a_reason():
     exempt = {action for actions in NOT_REVIEWED.values() for action in actions.split()}
-    assert {action.id for action in ACTIONS} - first_words(hosts) - first_words(pods) <= exempt
+    assert {action.id for action in ACTIONS} - set().union(*map(first_words, (hosts, pods, units))) <= exempt

@@ -122,7 +122,7 @@ def enabled_units(units: Units) -> Iterator[Situation]:
     twins = ("n1", "n3")
     yield Situation(
         "the units serve",
-        safe=("stop-node n2", "restart-node n2"),
+        safe=("stop-node n2", "restart-node n2", "reboot node=n2"),
         disruptive=("stop-all",),
         others=(),
         twins=twins,
@@ -132,6 +132,11 @@ def enabled_units(units: Units) -> Iterator[Situation]:
     N2.write("/etc/default/etcd", settings + "ETCD_FORCE_NEW_CLUSTER=true\n")
     yield Situation("n2 would force a new cluster", unsafe=("restart-node n2",), others=(), twins=twins)
     N2.write("/etc/default/etcd", settings)
+
+    N2.write("/etc/tmpfiles.d/etcd.conf", "D /var/lib/etcd\n")
+    with N2.without("/etc/tmpfiles.d/etcd.conf"):
+        erasing = ("reboot node=n2",)
+        yield Situation("a boot of n2 would empty its data", unsafe=erasing, others=(), twins=twins)
 
     units.cut_power()
     yield Situation("the units have failed after a power cut", safe=("start-all",), others=(), twins=twins)

@@ -57,12 +57,21 @@ def _wants_wizard(args: argparse.Namespace) -> bool:
     return args.action == "bootstrap" and not (named or args.yes or args.dry_run or args.save)
 
 
+def _find_profile(args: argparse.Namespace, names: set[str]) -> None:
+    """In `reboot prod`, argparse has taken the profile for the optional argument before it."""
+    if (word := getattr(args, args.optional_word)) in names:
+        args.profile = word
+        setattr(args, args.optional_word, None)
+
+
 def act(args: argparse.Namespace) -> int:
     """Run the action that the arguments select, and return the exit code."""
     if _wants_wizard(args):
         return bootstrap_wizard(args)
-    given = options(args)
     config = read_config(args)
+    if "optional_word" in args and not has_selector(args):
+        _find_profile(args, profile_names(config))
+    given = options(args)
     if profiles := choose_several(args, config):
         return act_on_each(profiles, args, given)
     with opened(args, config, read_only=False) as session, _naming_members(args, session):

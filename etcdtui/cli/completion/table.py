@@ -28,6 +28,9 @@ def _describe(parser: argparse.ArgumentParser) -> Table:
                 table["commands"].append([entry.dest, entry.help, _describe(action.choices[entry.dest])])
         elif action.help != argparse.SUPPRESS:
             kind = "" if action.nargs == 0 else _KINDS.get(action.dest, "any")
+            if action.dest == parser.get_default("optional_word"):
+                # The word is more often the profile.
+                kind = _KINDS["profile"]
             choices = FORMS if action.dest == "write_out" else action.choices
             table["arguments"].append([action.option_strings or [action.dest], action.help, kind, choices])
 

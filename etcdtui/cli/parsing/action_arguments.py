@@ -53,7 +53,10 @@ def add_action(commands: Subparsers, action: Action, name: str) -> Parser:
             if word:
                 command.set_defaults(word_list=_dest(field))
     for field in action.fields:
-        if field.kind is Kind.SECRET or not field.required:
+        if field.is_argument:
+            command.add_argument(_dest(field), metavar=_metavar(field), nargs="?", help=_help(field))
+            command.set_defaults(optional_word=_dest(field))
+        elif field.kind is Kind.SECRET or not field.required:
             _add_option(command, field)
     if action.id == "salvage":
         text = "only write a snapshot to FILE. NODE is then a local data directory, database file or archive"
@@ -92,6 +95,9 @@ def options(args: argparse.Namespace) -> dict[str, Any]:
     action = next(a for a in ACTIONS if a.id == args.action)
     given = {field.name: getattr(args, _dest(field), None) for field in action.fields}
     for field in action.fields:
+        if field.is_argument and (word := given[field.name]) is not None and not word.strip():
+            # An unset shell variable must not select everything.
+            raise UsageError(f"{_metavar(field)}: the value is empty")
         if field.is_filter and (words := given[field.name]):
             # An unset shell variable must not turn a filter off.
             if not all(word.strip() for word in words):

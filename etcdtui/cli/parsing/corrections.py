@@ -180,4 +180,6 @@ def _profile_of(args: argparse.Namespace) -> str | None:
     """After a list of words, as in `settings set`, argparse takes the profile for the last of them."""
     if "word_list" in args:
         return str(getattr(args, args.word_list)[-1])
+    if "optional_word" in args and not args.profile:
+        return str(getattr(args, args.optional_word))
     return getattr(args, "profile", None)

@@ -38,7 +38,7 @@ EXAMPLES = (
 )
 COMMON: Mapping[str, str] = {
     "look": "status members health diagnose",
-    "nodes": "start stop restart rolling-restart upgrade",
+    "nodes": "start stop restart rolling-restart reboot upgrade",
     "members": "scale replace-member move-leader",
     "data": "snapshot restore undelete free-space defrag",
     "after a failure": "plans resume undo recover-quorum",

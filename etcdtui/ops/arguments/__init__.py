@@ -13,6 +13,7 @@ from etcdtui.ops.arguments import (  # noqa: F401
     maintenance,
     members,
     nodes,
+    reboot,
     recovery,
     rolling,
     settings,

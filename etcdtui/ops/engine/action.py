@@ -105,6 +105,8 @@ class Field:
     """Fills the form with a value that applies only if the operator submits it."""
     is_long: bool = False
     """Whether the form wraps its text over several rows."""
+    is_argument: bool = False
+    """Whether an optional field is a word before the profile, and not a flag."""
 
 
 class Options:

@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from etcdtui.model.observed.mounts import MissingMount
     from etcdtui.model.unknown import Unknown
     from etcdtui.providers.offline.data_dir import StoredData
+    from etcdtui.providers.parts.machines import Machine
     from etcdtui.providers.tools import Work
 
 
@@ -257,6 +258,9 @@ class HostAccess(Protocol):
 
     def installation(self, node: str) -> Installation:
         """Return the installation on a node, without contacting it."""
+
+    def machine(self, node: str) -> Machine:
+        """Return the machine of a node, without contacting it."""
 
 
 class ControlPlanes(Protocol):

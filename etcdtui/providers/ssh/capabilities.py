@@ -74,6 +74,7 @@ lazy from etcdtui.providers.ssh.host_list import plan_add_host, plan_drop_host, 
 lazy from etcdtui.providers.ssh.host_setup import Setup
 lazy from etcdtui.providers.ssh.leftovers import find_on_hosts, remove_on_host, run_on
 lazy from etcdtui.providers.ssh.peers import require_hosts, shared_api_endpoint
+lazy from etcdtui.providers.ssh.reboot.machine import HostMachine
 lazy from etcdtui.providers.ssh.stopped.given import locate
 lazy from etcdtui.providers.ssh.stopped.last_use import read_last_use
 lazy from etcdtui.providers.ssh.stopped.replacing import locate_replaced
@@ -453,6 +454,9 @@ class SshHostAccess(_Part):
             other.latest.pid for other in self.hosts().values() if other.connection.hop.host == address
         ]
         return HostInstallation(host.releases, members)
+
+    def machine(self, node: str) -> HostMachine:
+        return HostMachine(self._host(node))
 
     def require_hosts(
         self,

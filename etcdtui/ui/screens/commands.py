@@ -19,7 +19,7 @@ from etcdtui.ui.widgets.listing import Entry
 SYNONYMS: Mapping[str, str] = {
     "action.start-node": "up boot run",
     "action.stop-node": "halt shutdown down term",
-    "action.restart-node": "reboot bounce reload",
+    "action.restart-node": "bounce reload",
     "action.kill-node": "sigkill crash",
     "action.start-all": "up",
     "action.stop-all": "halt shutdown down",
@@ -34,7 +34,8 @@ SYNONYMS: Mapping[str, str] = {
     "action.replace-member": "repair rebuild member",
     "action.update-peer-urls": "address ip",
     "action.scale": "resize grow shrink size replicas",
-    "action.rolling-restart": "reboot rollout bounce",
+    "action.rolling-restart": "rollout bounce",
+    "action.reboot": "kernel os packages maintenance",
     "action.upgrade": "update version release",
     "action.downgrade": "version release rollback",
     "action.snapshot-save": "backup dump snapshot",

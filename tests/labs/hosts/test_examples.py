@@ -239,6 +239,26 @@ def test_upgrade_from_tarballs(shell, hosts):
     prod.assert_serves()
 
 
+def test_reboot(shell, hosts, prod):
+    def boots():
+        return [node.run("cat", "/proc/sys/kernel/random/boot_id") for node in hosts.nodes]
+
+    with contextlib.ExitStack() as stack:
+        for node in hosts.nodes:
+            node.write("/usr/bin/dnf", "#!/bin/sh\n", 0o755)
+            stack.enter_context(node.without("/usr/bin/dnf"))
+
+        for line, rebooted in (
+            ("etcdtui reboot prod --run 'dnf -y upgrade' --dry-run", [False, False, False]),
+            ("etcdtui reboot n2 prod", [False, True, False]),
+            ("etcdtui reboot prod --run 'dnf -y upgrade'", [True, True, True]),
+        ):
+            before = boots()
+            shell.run(line)
+            assert [old != new for old, new in zip(before, boots(), strict=True)] == rebooted
+    prod.assert_serves()
+
+
 def test_upgrade_with_a_package_manager(shell, hosts):
     shell.replacements |= {"3.5.32": DEBIAN, "3.5.36": BUILT["3.5"], "3.6.17": BUILT["3.6"]}
     with contextlib.ExitStack() as stack:

@@ -10,6 +10,7 @@ from etcdtui.ops.arguments.backups import SaveStoppedNode
 from etcdtui.ops.arguments.base import Lock, StepArgs, Trait
 from etcdtui.ops.arguments.bootstrap import CheckForBootstrap, RunBootstrapStep, SetUpHost
 from etcdtui.ops.arguments.members import ArchiveOldData, DecommissionNode, PrepareNode, RequireData
+from etcdtui.ops.arguments.reboot import RunCommand
 from etcdtui.ops.arguments.recovery import (
     ArchiveData,
     ConfirmSalvage,
@@ -35,6 +36,7 @@ _WORK: dict[type[StepArgs], tuple[Work, ...]] = {
     **dict.fromkeys((CopyData, ConfirmSalvage), (*_DATA, Work.RECOVER)),
     **dict.fromkeys((PrepareNode, SetUpHost, CheckForBootstrap), (*_DATA, Work.INSTALL)),
     **dict.fromkeys((InstallVersion, SwitchVersion, RestartWithVersion), (Work.FILES, Work.UPGRADE)),
+    RunCommand: (Work.UPGRADE,),
 }
 """The work of verbs that do more than start and stop etcd."""
 

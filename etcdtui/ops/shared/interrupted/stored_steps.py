@@ -19,6 +19,7 @@ from etcdtui.ops.shared.interrupted.staleness import foreign_nodes
 from etcdtui.ops.shared.nodes.data_checks import check_start
 from etcdtui.ops.shared.nodes.steps import loss, stop_step, with_data
 from etcdtui.ops.shared.recovery.steps import make_way_step, revert_settings_step
+from etcdtui.ops.shared.rolling.reboots import without_finished_reboots
 from etcdtui.providers.base import Provider
 from etcdtui.suggestions import Command
 from etcdtui.tasks import parallel
@@ -33,6 +34,7 @@ def adapt_stored(plan: Plan, interrupted: InterruptedPlan, reader: CopyReader) -
         plan = _with_safe_switches(plan, reader.state, reader.provider)
         notes = (undoes_note(plan.steps) if note == listed else note for note in plan.notes)
         plan = replace(plan, notes=tuple(notes))
+    plan = replace(plan, steps=without_finished_reboots(plan.steps, reader.provider))
     plan = _with_current_data(plan, reader.state, reader.provider)
     return _with_lasting_outage(plan, interrupted, reader.state)
 

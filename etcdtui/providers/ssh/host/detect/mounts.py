@@ -4,6 +4,7 @@ import posixpath
 import re
 import shlex
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from functools import partial
 from typing import NamedTuple
 
 from etcdtui.errors import GuardRefused, NodeError
@@ -107,11 +108,8 @@ def read_mounts(
         return NodeStorage(), ()
     wal = wal_dir if wal_dir.startswith("/") else f"{data_dir}/member/wal"
     database = f"{data_dir}/member/snap/db"
-    output = run(script(_TABLES, FSTAB, unit, wal, database, *UNIT_DIRECTORIES))
-    lines = [(word, rest) for word, _, rest in (line.partition(" ") for line in output.split("\n"))]
-
-    def values(key: str) -> list[str]:
-        return [rest for word, rest in lines if word == key]
+    lines = _read_tables(run, unit, wal, database)
+    values = partial(_values, lines)
 
     has_data = next((state == "present" for state in values("data")), None)
     storage = NodeStorage(
@@ -119,28 +117,54 @@ def read_mounts(
     )
     if not (mounted := visible_mounts(values("mounted"))):
         raise NodeError("the mount table cannot be read")
-    declared = [*_units(lines, values("enabled")), *parse_fstab(values("fstab"))]
     # A path that is mounted needs no lookup, which could hang on a network file system.
-    suspects = [mount for mount in declared if mount.bound_from or mount.point not in mounted]
+    suspects = [mount for mount in _declared(lines) if mount.bound_from or mount.point not in mounted]
     if not suspects:
         return storage, ()
-    needed = " ".join(values("needs")).split()
     named = (path for mount in suspects for path in (mount.point, mount.bound_from) if path)
-    paths = list(dict.fromkeys((database, wal, *others, *named)))
-    fields = run(script(_RESOLVE, *paths)).split("\0")[:-1]
-    if len(fields) != 2 * len(paths):
-        raise NodeError("unexpected output while reading the mounts")
-    resolved = dict(zip(paths, map(_Path, fields[::2], fields[1::2], strict=True), strict=True))
-    suspects = [
-        mount._replace(
-            is_automatic=mount.is_automatic or any(_is_below(path, mount.point) for path in needed)
-        )
-        for mount in suspects
-    ]
+    resolved = _resolve(run, (database, wal, *others, *named))
     own = tuple(_missing([database, wal, *others], suspects, mounted, resolved))
     points = [mount.point for mount in suspects if mount.is_automatic and mount.is_data_disk]
     disks = tuple(mount for mount in _missing(points, suspects, mounted, resolved) if mount.is_required)
     return storage._replace(mounts=own), disks
+
+
+def read_declared(run: _Run, unit: str) -> list[Declared]:
+    """Return the entries of fstab and the mount units."""
+    return _declared(_read_tables(run, unit, "", ""))
+
+
+def real_paths(run: _Run, paths: Iterable[str]) -> dict[str, str]:
+    """Resolve the links in absolute paths, which need not exist."""
+    return {path: found.real for path, found in _resolve(run, paths).items()}
+
+
+def _read_tables(run: _Run, unit: str, wal: str, database: str) -> list[tuple[str, str]]:
+    output = run(script(_TABLES, FSTAB, unit, wal, database, *UNIT_DIRECTORIES))
+    return [(word, rest) for word, _, rest in (line.partition(" ") for line in output.split("\n"))]
+
+
+def _values(lines: Iterable[tuple[str, str]], key: str) -> list[str]:
+    return [rest for word, rest in lines if word == key]
+
+
+def _declared(lines: Sequence[tuple[str, str]]) -> list[Declared]:
+    """A mount that etcd's unit requires counts as automatic."""
+    needed = " ".join(_values(lines, "needs")).split()
+    return [
+        mount._replace(
+            is_automatic=mount.is_automatic or any(_is_below(path, mount.point) for path in needed)
+        )
+        for mount in (*_units(lines, _values(lines, "enabled")), *parse_fstab(_values(lines, "fstab")))
+    ]
+
+
+def _resolve(run: _Run, wanted: Iterable[str]) -> dict[str, _Path]:
+    paths = list(dict.fromkeys(wanted))
+    fields = run(script(_RESOLVE, *paths)).split("\0")[:-1]
+    if len(fields) != 2 * len(paths):
+        raise NodeError("unexpected output while reading the mounts")
+    return dict(zip(paths, map(_Path, fields[::2], fields[1::2], strict=True), strict=True))
 
 
 def _missing(
@@ -174,7 +198,7 @@ def _is_below(path: str, directory: str) -> bool:
     return f"{path}/".startswith(f"{directory}/")
 
 
-def _unescape(field: str) -> str:
+def unescape(field: str) -> str:
     """fstab and mountinfo write a space, a tab and a backslash as three octal digits."""
     return re.sub(r"\\([01][0-7]{2})", lambda match: chr(int(match[1], 8)), field)
 
@@ -186,7 +210,7 @@ def _mount_point(text: str) -> str:
 
 def visible_mounts(lines: Iterable[str]) -> set[str]:
     """Return the mount points in lines of ``ID PARENT POINT``, unless a later mount covers them."""
-    mounts = {(fields[1], _unescape(fields[2])) for fields in map(str.split, lines) if len(fields) == 3}
+    mounts = {(fields[1], unescape(fields[2])) for fields in map(str.split, lines) if len(fields) == 3}
     return {
         point
         for parent, point in mounts
@@ -196,7 +220,7 @@ def visible_mounts(lines: Iterable[str]) -> set[str]:
 
 def parse_fstab(lines: Iterable[str]) -> Iterator[Declared]:
     for line in lines:
-        source, place, kind, options, *_ = (*map(_unescape, re.findall(r"[^ \t\r]+", line)), "", "", "", "")
+        source, place, kind, options, *_ = (*map(unescape, re.findall(r"[^ \t\r]+", line)), "", "", "", "")
         if (point := _mount_point(place)) and not source.startswith("#") and kind not in ("swap", "ignore"):
             is_automatic = _ON_DEMAND.isdisjoint(options.split(","))
             command = f"mount {shlex.quote(point)}"

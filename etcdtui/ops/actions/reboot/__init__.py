@@ -1,0 +1,1 @@
+"""Patches and reboots the hosts of a cluster, one at a time."""

@@ -1,0 +1,1 @@
+"""Patches and reboots a host, and finds the files of its etcd that a reboot would take away."""
