@@ -14,6 +14,7 @@ from etcdtui.errors import PlanStale
 from etcdtui.ops.engine.plan import Outcome, Result
 from tests.providers.ssh.stage import Stage, run_to_its_end
 from tests.support.consoles import bring_up, done, ready
+from tests.support.waiting import wait_until
 
 pytestmark = pytest.mark.timeout(240)
 
@@ -78,8 +79,10 @@ def test_files_of_others_in_the_wal_directory_stay(stage: Stage) -> None:
         backup.unlink()
         run_to_its_end(session)
         ready(session, 1)
+        wait_until(lambda: list(stage.root.rglob("*.etcdtui-history")), "the bootstrap is in the history")
         done(destroy())
         assert not list(wal.iterdir())
+        assert not list(stage.root.rglob("*etcdtui-history"))
 
         foreign.touch()
         assert "so its cluster is unknown" in destroy().message
