@@ -65,6 +65,7 @@ from etcdtui.providers.ssh.host.settings.addresses import member_name
 from etcdtui.providers.ssh.provider import SshProvider
 from etcdtui.providers.tools import Work
 from etcdtui.suggestions import Command
+from etcdtui.tasks import Tasks
 
 _ARE_ABSENT = Script(EXISTS, 'is_absent "$1" && is_absent "$2"')
 _READ_ONLY_STEPS = ("check", "records", "service")
@@ -443,7 +444,11 @@ class SshBootstrapProvider(SshProvider):
         return begun[0] if begun else etcd_config.unique_token(planned, secrets.randbits(32))
 
     def _check(self) -> str:
-        results = self.preflight()
+        is_local = self.boot.release.source is BinarySource.TARBALL
+        with Tasks("") as tasks:
+            tarball = tasks.submit("tarball", self._tarball if is_local else lambda: None)
+            results = self.preflight()
+        tarball.result()
         if wrong := [text for result in results for text in result.sentences(result.obstacles)]:
             raise ProviderError("; ".join(wrong))
         self._require_plain_cluster()

@@ -10,7 +10,7 @@ import urllib.request
 import zlib
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from functools import partial
+from functools import lru_cache, partial
 from pathlib import Path, PurePosixPath
 
 from etcdtui.debug_log import logger, suppress, timed
@@ -342,7 +342,7 @@ def local_tarball(release: ReleasePlan, cache: Path) -> tuple[Path, str]:
             _fetch(release.where, path)
     digest = sha256(path)
     if not release.sha256:
-        _check_tarball(path)
+        _check_tarball_once(path, digest)
     elif digest != release.sha256:
         raise ProviderError(
             f"{path}: its SHA-256 is {digest}, expected {release.sha256}",
@@ -416,6 +416,11 @@ def checked_tarball(path: Path) -> str:
     """Validate a tarball that was given without a checksum, and return its SHA-256. Raises ProviderError."""
     _check_tarball(path)
     return sha256(path)
+
+
+@lru_cache
+def _check_tarball_once(path: Path, _digest: str) -> None:
+    _check_tarball(path)
 
 
 def _check_tarball(path: Path) -> None:
