@@ -47,8 +47,9 @@ PLAN_STARTED = re.compile(r"^(\S+) .* etcdtui\.plans: \w+ ([\w-]+): started$", r
 NOT_TIMED = {
     "allow-api-servers": "needs kubeadm",
     "certs-renew-kubeadm": "needs kubeadm",
-    "certs-enable": "the cluster has TLS from its start",
+    "certs-enable": "needs a cluster without TLS",
     "reboot": "the hosts are this machine",
+    "promote": "is a step of add-member",
     "take-over": "needs the interrupted plan of another operator",
     "update-peer-urls": "needs a member whose address has changed",
     "change-address": "needs a member whose address has changed",
@@ -65,6 +66,7 @@ class Cluster:
     has_pods: bool
     timed: set[str] = field(default_factory=set)
     """The IDs of the actions that have run."""
+    has_failed: bool = False
 
     @property
     def profile(self) -> tuple[str, ...]:
@@ -84,9 +86,15 @@ class Cluster:
         """Run etcdtui, then etcdctl with the arguments in `peer`, and print their row."""
         log = self.root / "debug.log"
         log.write_text("")
+        name = " ".join(word.name if isinstance(word, Path) else str(word) for word in words)
         began = time.time()
-        with mock.patch.dict(os.environ, ETCDTUI_LOG_FILE=str(log)):
-            whole = seconds(command, *ETCDTUI, *words, *self.profile, *flags, exit_codes=(0, WARNINGS))
+        try:
+            with mock.patch.dict(os.environ, ETCDTUI_LOG_FILE=str(log)):
+                whole = seconds(command, *ETCDTUI, *words, *self.profile, *flags, exit_codes=(0, WARNINGS))
+        except RuntimeError as error:
+            self.has_failed = True
+            print_row(f"{name} FAILED: {str(error).partition(': ')[2].strip()}", None, None, None)
+            return
 
         review = None
         if plan := PLAN_STARTED.search(log.read_text()):
@@ -95,7 +103,6 @@ class Cluster:
         elif flags:
             remark = "nothing to do"
 
-        name = " ".join(word.name if isinstance(word, Path) else str(word) for word in words)
         with_peer = seconds(self.etcdctl, *peer) if peer else None
         print_row(f"{name} ({remark})" if remark else name, review, whole, with_peer)
 
@@ -141,7 +148,9 @@ def nodes(cluster: Cluster) -> None:
     first, _, last = cluster.nodes
     for verb in ("stop", "start", "restart", "kill"):
         cluster.act(verb, last)
-    cluster.act("start", last, remark="after a kill")
+    if not cluster.has_pods:
+        cluster.act("start", last, remark="after a kill")
+    cluster.run("wait", "--deadline=10m")
     cluster.act("rolling-restart")
     cluster.act("move-leader", last)
     cluster.act("move-leader", first)
@@ -176,13 +185,21 @@ def access(cluster: Cluster) -> None:
     password.write_text("only for this benchmark")
     password.chmod(0o600)
     cluster.act("auth-enable", "--password-file", password)
-    with mock.patch.dict(os.environ, ETCDCTL_USER="root", ETCDCTL_PASSWORD=password.read_text()):
-        cluster.act("auth-disable")
+
+    file = cluster.root / "config.yaml"
+    anonymous = file.read_text()
+    config = yaml.safe_load(anonymous)
+    prefix = "" if cluster.has_pods else "etcd_"
+    config["profiles"][PROFILE] |= {f"{prefix}user": "root", f"{prefix}password_file": str(password)}
+    file.write_text(yaml.safe_dump(config))
+    cluster.act("auth-disable")
+    file.write_text(anonymous)
 
 
 def certs(cluster: Cluster) -> None:
     cluster.act("certs", "renew")
-    cluster.act("certs", "rotate-ca", "--clients-have-bundle", "--clients-have-certs")
+    for flags in ((), ("--clients-have-bundle",), ("--clients-have-certs",)):
+        cluster.act("certs", "rotate-ca", *flags)
 
 
 def versions(cluster: Cluster) -> None:
@@ -192,22 +209,23 @@ def versions(cluster: Cluster) -> None:
 
 def members(cluster: Cluster) -> None:
     last = cluster.nodes[-1]
+    cluster.act("stop", last, remark="for the replacement")
     cluster.act("replace-member", last)
     if cluster.has_pods:
         cluster.act("scale", 5)
         cluster.act("scale", 3, "--delete-data")
     cluster.act("remove-member", last)
     cluster.act("add-member")
-    cluster.act("promote", last)
 
 
 def recovery(cluster: Cluster) -> None:
     first, *others = cluster.nodes
     saved = cluster.root / "saved.db"
-    cluster.act("snapshot", "save", "--file", saved, peer=("snapshot", "save", cluster.root / "peer.db"))
-    (cluster.root / "peer.db").unlink()
+    cluster.run("snapshot", "save", "--file", saved, peer=("snapshot", "save", cluster.root / "peer.db"))
+    cluster.timed.add("snapshot-save")
+    (cluster.root / "peer.db").unlink(missing_ok=True)
     cluster.act("restore", saved)
-    saved.unlink()
+    saved.unlink(missing_ok=True)
 
     for node in reversed(others):
         cluster.act("stop", node, remark="for the recovery")
@@ -221,7 +239,7 @@ def recovery(cluster: Cluster) -> None:
 
 SCENES = {
     scene.__name__: scene
-    for scene in (watch, nodes, keys, space, settings, access, certs, versions, members, recovery)
+    for scene in (watch, nodes, keys, space, settings, versions, members, recovery, certs, access)
 }
 
 
@@ -260,8 +278,7 @@ def on_pods(root: Path) -> Iterator[Cluster]:
 SITES = {"hosts": on_hosts, "pods": on_pods}
 
 
-def measure(cluster: Cluster, size: int, names: Sequence[str]) -> bool:
-    """Return whether all scenes have ended. After a failure, the next one may still find a cluster."""
+def measure(cluster: Cluster, size: int, names: Sequence[str]) -> None:
     store = cluster.root / "store.db"
     with snapshot.filled(cluster.root, size) as (source, _):
         fill(source, ((f"{PREFIX}{number}".encode(), b"x" * 200) for number in range(KEYS)))
@@ -270,18 +287,18 @@ def measure(cluster: Cluster, size: int, names: Sequence[str]) -> bool:
 
     print(" review   whole etcdctl seconds, with a store of", snapshot.size_of(store), flush=True)
     cluster.act("bootstrap")
+    if cluster.has_failed:
+        return
     cluster.act("restore", store, remark="into the empty cluster")
     store.unlink()
 
-    has_failed = False
     for name in names:
         try:
             SCENES[name](cluster)
-        except RuntimeError as error:
-            has_failed = True
+        except (RuntimeError, OSError) as error:
+            cluster.has_failed = True
             print(f"the rest of `{name}` was skipped: {error}", flush=True)
     cluster.act("destroy", "--data", "delete")
-    return not has_failed
 
 
 def main(argv: Sequence[str]) -> int:
@@ -296,12 +313,12 @@ def main(argv: Sequence[str]) -> int:
         mock.patch.dict(os.environ, isolated_environment(directory), clear=True),
         SITES[args.site](Path(directory)) as cluster,
     ):
-        is_complete = measure(cluster, args.megabytes * 1_000_000, args.names or list(SCENES))
+        measure(cluster, args.megabytes * 1_000_000, args.names or list(SCENES))
 
     for action in () if args.names else ACTIONS:
         if action.id not in cluster.timed:
             print(f"not timed: {action.id}: {NOT_TIMED.get(action.id, 'no plan of it has run')}")
-    return 0 if is_complete else 1
+    return int(cluster.has_failed)
 
 
 if __name__ == "__main__":
