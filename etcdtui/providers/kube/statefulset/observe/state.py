@@ -4,7 +4,7 @@ import time
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
-from typing import ClassVar
+from typing import Any, ClassVar
 
 lazy from kubernetes.utils import parse_quantity
 
@@ -220,7 +220,7 @@ class StatefulSetState:
     """Whether the ConfigMap behind `config` is marked immutable."""
     unread_files: Unknown | None = None
     """Set if a ConfigMap with the pods' settings or scripts could not be read."""
-    statefulset: Json = field(default_factory=dict)
+    statefulset: dict[str, Any] = field(default_factory=dict)
     """The object from which `etcd` was read."""
 
     @property
