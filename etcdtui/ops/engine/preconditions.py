@@ -15,6 +15,7 @@ from etcdtui.model.notes import Note, NoteKind, warning
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.base import CheckArgs, StepArgs
+from etcdtui.ops.arguments.reboot import RunCommand
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.answers import Answer, Lift, Refusal, refusal_of, refusals_in, warns
 from etcdtui.ops.engine.assurances import Assurance
@@ -321,6 +322,9 @@ class RunningChecks:
     def _has_just_passed(self, precondition: Precondition, facts: Facts) -> bool:
         passed_at = self._passed_at[precondition]
         if not precondition.is_slow(facts.provider) or passed_at is None:
+            return False
+        if any(isinstance(step.args, RunCommand) for step in facts.plan.steps[: facts.index]):
+            # The operator's command may have changed anything.
             return False
         # A refusal may have the name of its risk, so it may come from any precondition.
         return not facts.plan.refusals and time.monotonic() - passed_at < REUSE_PERIOD

@@ -1,14 +1,18 @@
 """When the engine asks a precondition. The checks are stand-ins, and prove nothing about real nodes."""
 
 import json
+import math
 import time
+from dataclasses import replace
 
 import pytest
 
 from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.base import VERBS, Trait, UnknownCheck
+from etcdtui.ops.arguments.cluster import Wait
 from etcdtui.ops.arguments.nodes import StartNode
+from etcdtui.ops.arguments.reboot import RunCommand
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.answers import Lift, Pass, Refusal
 from etcdtui.ops.engine.plan import Plan, Step
@@ -83,6 +87,14 @@ def test_only_a_recent_pass_of_a_slow_check_is_reused(age, was_refused, is_asked
     plan = review(table, facts()) if was_refused else PLAN
     running = RunningChecks(table, facts, time.monotonic() - age)
     assert bool(running.ask_nodes(plan, 0, UP).refusals) is is_asked
+
+
+@pytest.mark.parametrize(("first", "is_asked"), [(Wait(), False), (RunCommand("n1", "patch", "job"), True)])
+def test_no_pass_is_reused_after_the_operators_command(first, is_asked):
+    table = [Precondition("test", (), lambda _: [Refusal("no", Lift.WAIVER)], is_slow=lambda _: True)]
+    plan = replace(PLAN, steps=(Step.of(first, "", ""), *PLAN.steps))
+    running = RunningChecks(table, lambda now, _state: facts(now), math.inf)
+    assert bool(running.ask_nodes(plan, 1, UP).refusals) is is_asked
 
 
 def test_error_during_the_plan_is_a_refusal():

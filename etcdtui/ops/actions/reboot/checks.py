@@ -48,6 +48,10 @@ def check_session_survives(facts: Facts) -> Answers:
             problem = sanitize(f"{name} is a jump host on the way to {behind[0]}, which its reboot would cut")
             yield Refusal(problem, hint="use another jump host, or reboot only the other hosts, by name")
 
+    for row, _ in facts.state.answering:
+        if row.node is not None and row.node.name in unread:
+            yield required(unread[row.node.name].about(f"the jump hosts of {row.node.name}"))
+
 
 def check_files_survive(facts: Facts) -> Answers:
     """Refuse if a member would not find its data, binary, certificates or settings after the reboot."""

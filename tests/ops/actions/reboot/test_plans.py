@@ -154,6 +154,14 @@ def test_host_that_the_session_needs_is_refused_but_the_others_are_not(node, fac
     assert not planned(hosts, node="n2").refusals
 
 
+def test_route_that_cannot_be_read_may_lead_through_the_host():
+    hosts = Hosts()
+    request = request_for(hosts, node="n2")
+    plan = REBOOT.plan(request)
+    hosts.machine("n1").is_off = True
+    assert [found.check for found in reviewed(plan, request, *CHECKS).refusals] == ["session-survives"]
+
+
 def test_certain_loss_cannot_be_waived_and_a_doubt_can():
     hosts = Hosts()
     loss = RebootLoss("data", "/data/db", "/data is in memory", "move it", is_data=True)
