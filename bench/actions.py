@@ -229,7 +229,7 @@ def recovery(cluster: Cluster) -> None:
 
     for node in reversed(others):
         cluster.act("stop", node, remark="for the recovery")
-    cluster.act("recover-quorum", "--node", first)
+    cluster.act("recover-quorum")
     cluster.act("scale", 3, remark="from 1")
 
     cluster.act("stop-all", remark="for the salvage")
