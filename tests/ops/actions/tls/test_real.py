@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import subprocess
 import sys
 from contextlib import contextmanager
@@ -134,3 +135,30 @@ def own_files_and_users(hosts):
 @pytest.mark.long
 def test_own_files_work_on_a_cluster_with_users():
     isolated(own_files_and_users)
+
+
+def one_member(hosts):
+    config = hosts.root / "n1.yaml"
+    config.write_text(re.sub(",n2=.*", "", config.read_text()))
+    hosts.configure("addresses", ADDRESSES[:1])
+    profile = hosts.root / "addresses.yaml"
+    content = json.loads(profile.read_text())
+    del content["profiles"]["prod"]["host_settings"]
+    profile.write_text(json.dumps(content))
+
+    flags = [f"--{line.replace(': ', '=')}" for line in config.read_text().splitlines()]
+    with (hosts.root / "n1.log").open("w") as log:
+        argv = ["setsid", "--fork", str(etcd("3.6")), *flags]
+        subprocess.run(argv, env={"PATH": os.defpath}, cwd=hosts.root, stdout=log, stderr=log, check=True)
+    wait_until(lambda: succeeds(client(hosts, PLAIN[0], "put", "/kept", "yes")), "it serves")
+
+    assert "quorum" in run(hosts, "certs", "enable", "--yes", code=REFUSED)
+    for flags in ((), (), ("--clients-use-tls",)):
+        run(hosts, "certs", "enable", "--yes", "--waive=quorum-after-loss", *flags)
+    files = hosts.root / "ops/data/etcdtui/pki/prod"
+    assert succeeds(client(hosts, f"https://{ADDRESSES[0]}:2379", "get", "/kept", files=files))
+
+
+@pytest.mark.long
+def test_single_member_with_flags_needs_consent_to_its_outages():
+    isolated(one_member)

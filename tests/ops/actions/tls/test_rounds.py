@@ -4,14 +4,17 @@ from types import SimpleNamespace
 
 import pytest
 
-from etcdtui.errors import CannotPlan
+from etcdtui.errors import AlreadyDone, CannotPlan, ManagedElsewhere
 from etcdtui.model.settings.config_file import changed_file, load
 from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.setting import Setting
 from etcdtui.model.settings.urls import has_tls_only_host, preferring_tls
 from etcdtui.model.settings.values import file_values
+from etcdtui.ops.actions.tls.enable import plan_enable
 from etcdtui.ops.actions.tls.members import TlsMember
+from etcdtui.ops.engine.action import Request
 from etcdtui.providers.ssh.host.tls.connections import parse_connections
+from tests.model import build
 
 BOTH = "http://10.0.0.1:2379,https://10.0.0.1:2379"
 
@@ -62,6 +65,21 @@ def test_tls_that_lets_anyone_in_is_refused():
     for settings in ({"peer_cert_file": "a"}, {"peer_auto_tls": "true"}):
         with pytest.raises(CannotPlan, match="demands no certificate"):
             member(**settings).require_verification("peer-")
+
+
+def in_statefulset(scheme):
+    urls = [(f"{scheme}://10.0.0.{n}:2380",) for n in (1, 2, 3)]
+    members = [build.member(n, peer_urls=url, client_urls=url) for n, url in enumerate(urls, 1)]
+    state = build.snapshot([build.up(n) for n in (1, 2, 3)], members, [build.node(n) for n in (1, 2, 3)])
+    return plan_enable(Request(state, SimpleNamespace(host_access=None)))
+
+
+def test_statefulset_is_refused_with_the_steps_unless_it_has_tls():
+    with pytest.raises(ManagedElsewhere, match="StatefulSet") as refusal:
+        in_statefulset("http")
+    assert "member update" in refusal.value.steps[2]
+    with pytest.raises(AlreadyDone):
+        in_statefulset("https")
 
 
 def test_configuration_file_gets_a_section_and_keeps_its_comments():
