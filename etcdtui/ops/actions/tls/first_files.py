@@ -139,8 +139,9 @@ class Supplied:
             return best, problems[best]
 
         place = "client.pem" if role == "client" else f"{sanitize(one.member.name)}/{role}.pem"
-        fatal = (problem.text for problem in (problems[best] if best else ()) if problem.is_fatal)
-        reason = "".join(f": {text}" for text in islice(fatal, 1))
+        reason = ""
+        if best is not None and any(rank(best)):
+            reason = next(f": {problem.text}" for problem in problems[best] if problem.is_fatal)
         problem = f"{self._name} has no {role} certificate for {sanitize(one.node)}{reason}"
         raise InputRefused(problem, f"put it there as {place}, with its key")
 

@@ -30,15 +30,28 @@ def start(hosts, version):
     return [f"https://{address}:{TLS_PORTS[version]}" for address in ADDRESSES]
 
 
-def run(hosts, *words, code=0, account="ops"):
-    """Run etcdtui. Each account has its own state and its own CA."""
+def launch(hosts, *words, account="ops"):
+    """Start etcdtui. Each account has its own state and its own CA."""
     home = hosts.root / account
     environ = {**os.environ, "XDG_STATE_HOME": f"{home}/state", "XDG_DATA_HOME": f"{home}/data"}
     argv = [sys.executable, "-m", "etcdtui", *words, *hosts.target("addresses")]
-    done = subprocess.run(argv, env=environ, input="", capture_output=True, text=True, check=False)
-    print(*words, done.stdout, done.stderr, sep="\n", flush=True)
-    assert done.returncode == code
-    return " ".join((done.stdout + done.stderr).split())
+    pipes = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
+    return subprocess.Popen(argv, env=environ, text=True, **pipes)
+
+
+def run(hosts, *words, code=0, account="ops"):
+    with launch(hosts, *words, account=account) as process:
+        output = process.stdout.read()
+    print(" ".join(words), output, sep="\n", flush=True)
+    assert process.returncode == code
+    return " ".join(output.split())
+
+
+def interrupt(hosts, moment, *words):
+    with launch(hosts, *words) as process:
+        has_come = any(moment in line for line in process.stdout)
+        process.kill()
+    assert has_come
 
 
 def client(hosts, url, *words, files=None):
@@ -99,6 +112,7 @@ def three_rounds(hosts):
     run(hosts, "certs", "renew", "--yes")
 
 
+@pytest.mark.long
 def test_three_rounds_lose_no_write_and_close_the_cluster():
     isolated(three_rounds)
 
@@ -120,13 +134,15 @@ def own_files_and_users(hosts):
     for number, address in enumerate(ADDRESSES[:2], 1):
         authority.write(files / f"n{number}", "member", names=(address,))
     first_round = ("certs", "enable", f"--from={files}", "--yes")
-    assert f"has no peer certificate for {ADDRESSES[2]}" in run(hosts, *first_round, code=REFUSED)
+    assert "has no peer certificate for n3" in run(hosts, *first_round, code=REFUSED)
     assert not (hosts.root / "etcdtui-certs").exists()
 
     authority.write(files / "n3", "member", names=ADDRESSES[2:])
-    run(hosts, *first_round)
+    # The first member has both peer URLs, and is about to restart with TLS.
+    interrupt(hosts, "[7/15] run", *first_round)
+    assert "round 1 of 3" in run(hosts, "resume", "--yes")
     run(hosts, "certs", "enable", "--yes")
-    assert succeeds(client(hosts, PLAIN[0], "--user=root:secret", "put", "a", "b"))
+    assert all(succeeds(client(hosts, url, "--user=root:secret", "put", "a", "b")) for url in PLAIN)
     run(hosts, "certs", "enable", "--clients-use-tls", "--yes")
     assert succeeds(client(hosts, secure_urls[0], "--user=root:secret", "put", "a", "b", files=files))
     assert not succeeds(client(hosts, secure_urls[0], "put", "a", "b", files=files))
@@ -153,12 +169,15 @@ def one_member(hosts):
     wait_until(lambda: succeeds(client(hosts, PLAIN[0], "put", "/kept", "yes")), "it serves")
 
     assert "quorum" in run(hosts, "certs", "enable", "--yes", code=REFUSED)
-    for flags in ((), (), ("--clients-use-tls",)):
-        run(hosts, "certs", "enable", "--yes", "--waive=quorum-after-loss", *flags)
+    enable = ("certs", "enable", "--yes", "--waive=quorum-after-loss")
+    run(hosts, *enable)
+    run(hosts, *enable)
+    with watching(hosts, PLAIN[0]) as plain:
+        assert f"PID {plain.pid})" in run(hosts, *enable, "--clients-use-tls", code=REFUSED)
+    run(hosts, *enable, "--clients-use-tls")
     files = hosts.root / "ops/data/etcdtui/pki/prod"
     assert succeeds(client(hosts, f"https://{ADDRESSES[0]}:2379", "get", "/kept", files=files))
 
 
-@pytest.mark.long
 def test_single_member_with_flags_needs_consent_to_its_outages():
     isolated(one_member)
