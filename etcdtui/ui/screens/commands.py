@@ -51,6 +51,7 @@ SYNONYMS: Mapping[str, str] = {
     "action.settings-unset": "flags config default reset",
     "action.harden": "initial-cluster-state existing",
     "action.change-address": "address ip dns move",
+    "action.certs-enable": "certs ssl https encrypt secure",
     "action.certs-renew": "certs tls ssl expired",
     "action.certs-renew-kubeadm": "certs tls expired kubernetes kubectl",
     "action.certs-rotate-ca": "certs tls ssl authority",
