@@ -145,6 +145,7 @@ class _Refusal(NamedTuple):
 
     message: str
     pid: int | None
+    tried_at: float
     expires_at: float
 
 
@@ -308,9 +309,9 @@ class TunneledEndpoint:
         raise Unreachable(f"the connection to {self.target.url} was closed by etcdtui")
 
     def _skip_back_off(self, host: EtcdHost) -> None:
-        """Drop a refused connection once etcd has a new process. gRPC would wait before its next attempt."""
+        """Drop a refused connection after a start, or a new process. gRPC would wait before it retries."""
         refusal = self._refusal
-        if refusal is None or host.probed_pid in (None, refusal.pid):
+        if refusal is None or (host.probed_pid in (None, refusal.pid) and host.acted_at < refusal.tried_at):
             return
 
         with self._lock:
@@ -446,7 +447,7 @@ class TunneledEndpoint:
                 same_process = last is not None and last.pid == pid
                 first_pause = _PAUSE if pid is None else _STARTING_PAUSE
                 self._pause = min(2 * self._pause, _MAX_RETRY_DELAY) if same_process else first_pause
-                self._refusal = _Refusal(why, pid, began + self._pause)
+                self._refusal = _Refusal(why, pid, began, began + self._pause)
                 raise Unreachable(why) from None
             raise Unreachable(f"{label} cannot connect to {name}:{port}: no route or no answer") from None
         self._refusal = None
