@@ -81,3 +81,24 @@ def test_hosts_can_be_locked_before_the_bootstrap(stage: Stage) -> None:
         taken = second.provider.locking.nodes_locked()
         assert taken is not None and taken.holder == "the first"
         lock.release()
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(60)
+def test_lock_that_has_ended_with_its_connection_is_taken_again_until_it_is_released(tmp_path: Path) -> None:
+    key = keygen(tmp_path / "key")
+    with sshds(tmp_path, 2, home=tmp_path) as servers:
+        for server in servers:
+            server.authorize(key)
+        (tmp_path / "known_hosts").write_text("".join(s.known_hosts_line for s in servers))
+        with console(tmp_path, servers[:1], key) as first, console(tmp_path, servers[1:], key) as second:
+            lock = first.locking.lock_nodes("the first")
+            servers[0].stop()
+            wait_until(lambda: lock.lost() and second.locking.nodes_locked() is None, "the lock is gone")
+
+            servers[0].start()
+            wait_until(lambda: not lock.lost(), "it is taken again")
+            assert second.locking.nodes_locked().holder == "the first"
+
+            lock.release()
+            wait_until(lambda: second.locking.nodes_locked() is None, "it is released")
