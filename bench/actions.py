@@ -234,7 +234,7 @@ def recovery(cluster: Cluster) -> None:
 
     cluster.act("stop-all", remark="for the salvage")
     cluster.act("salvage", first, "--accept-data-loss")
-    cluster.act("cleanup", "--remove", "unneeded")
+    cluster.act("cleanup", "--remove", "archive", "--accept-data-loss")
 
 
 SCENES = {
