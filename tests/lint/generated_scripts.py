@@ -4,7 +4,7 @@ from etcdtui.providers.kube.statefulset.bitnami.join_command import _joining
 from etcdtui.providers.offline import archive
 from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.providers.script import Script
-from etcdtui.providers.ssh.connection.commands import shell
+from etcdtui.providers.ssh.connection.commands import batch, shell
 from etcdtui.providers.ssh.host.join import installer
 
 _ITEMS = (
@@ -19,6 +19,7 @@ _NODE = NewNode("etcd-1", "http://etcd-1:2380", "http://etcd-1:2379", member_id=
 
 GENERATED: dict[str, Script] = {
     "etcdtui.providers.ssh.connection.commands.shell.repeated": shell.repeated("echo"),
+    "etcdtui.providers.ssh.connection.commands.batch._join": batch._SECTIONS,
     "etcdtui.providers.offline.archive.archiving": archive.archiving(),
     "etcdtui.providers.offline.archive.unarchiving": archive.unarchiving(),
     "etcdtui.providers.offline.archive.moving_in": archive.moving_in(),

@@ -96,6 +96,12 @@ def plan_order(state: ClusterState, stable_for: float = MIN_HEALTHY_PERIOD) -> R
     if left_out and (unread := unidentified_nodes(state)):
         problem = f"the node of {name_list(left_out)} is unknown: {sanitize(unread[0].detail)}"
         raise CannotPlan(problem, f"check {sanitize(unread[0].name)}, and try again")
+    for node in (row.node for row in state.rows if left_out and row.node and not row.member):
+        # Its settings would name its member.
+        if node.run_state.has_process and not node.peer_urls and node.unread_operations:
+            problem = f"the node of {name_list(left_out)} is unknown: {node.unread_operations.reason}"
+            raise CannotPlan(sanitize(problem, 400), f"check {sanitize(node.name)}, and try again")
+
     exclude = frozenset(
         row.member.id
         for row in state.rows

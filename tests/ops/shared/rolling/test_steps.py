@@ -5,10 +5,11 @@ from typing import Any
 
 import pytest
 
-from etcdtui.errors import NotOffered, UsageError
-from etcdtui.model.cluster import ClusterState, RunState
+from etcdtui.errors import CannotPlan, NotOffered, UsageError
+from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.model.notes import NoteKind
 from etcdtui.model.releases.versions import parse_version
+from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.rolling import DowngradeReady, SwitchVersion
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.shared.rolling.pods import pull_steps
@@ -18,7 +19,17 @@ from tests.model.state.states import seen
 from tests.ops.actions.members.planning import with_node
 from tests.ops.actions.rolling.planning import says
 from tests.ops.stored_args import check_args
-from tests.ops.worlds import ManagingProvider, OrchestratedProvider, PlanningProvider, shown
+from tests.ops.worlds import (
+    ManagingProvider,
+    OrchestratedProvider,
+    PlanningProvider,
+    answer,
+    member,
+    node,
+    picture,
+    shown,
+    url,
+)
 
 
 class Releases:
@@ -202,3 +213,16 @@ def test_cancelled_downgrade_is_verified_on_the_members_that_can_respond(monkeyp
     rolling = replace(plan_order(seen(3)), exclude=frozenset({2}), broken=frozenset({3}))
     (step,) = cancel_steps(seen(3), parse_version("3.6.17"), rolling)
     assert step.verify == DowngradeReady("3.5", enabled=False, apart=(2, 3))
+
+
+def test_member_is_not_left_out_because_the_settings_on_its_host_cannot_be_read() -> None:
+    def with_host(host: Node) -> ClusterState:
+        readings = {url(n): answer(n, 1) for n in (1, 2, 3)}
+        return picture(tuple(map(member, (1, 2, 3))), (node(1), host, node(3)), readings)
+
+    other_etcd = Node("10.9.9.9", RunState.RUNNING)
+    assert len(plan_order(with_host(other_etcd)).pairs) == 2
+
+    unread = replace(other_etcd, unread_operations=Unknown("etcd.yaml: Input/output error"))
+    with pytest.raises(CannotPlan, match=r"the node of n2 is unknown: etcd\.yaml"):
+        plan_order(with_host(unread))
