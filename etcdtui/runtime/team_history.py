@@ -100,6 +100,17 @@ class TeamHistory:
             problems.append(f"skipped {lines} of the history on the nodes: damaged, or from a newer etcdtui")
         return TeamPlans(tuple(plans.values()), tuple(problems), bool(errors) and not texts)
 
+    def read_with_password(self, state: ClusterState) -> TeamPlans:
+        """Like `read`, but ask for a sudo password if no host can be read without one."""
+        team = self.read()
+        if team.is_unread and (hosts := self._provider.host_access) is not None:
+            for node in state.nodes:
+                if attempt(partial(hosts.unlock_records, node.name, changes_files=True)) is True:
+                    team = self.read()
+                if not team.problems:
+                    break
+        return team
+
     def of_colleagues(self) -> list[FinishedPlan]:
         """Return the last plans of other accounts."""
         me = operator()

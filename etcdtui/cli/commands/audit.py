@@ -60,8 +60,7 @@ def _of_cluster(args: argparse.Namespace, log: AuditLog) -> tuple[list[Line], Te
     profile = choose(args, config)
     try:
         with opened(args, config) as session:
-            session.settled()
-            team = session.team.read()
+            team = session.team.read_with_password(session.settled())
     except (ProviderError, CredentialsUnavailable) as error:
         team = TeamPlans((), (f"the plans of other accounts are missing: {error}",), is_unread=True)
 

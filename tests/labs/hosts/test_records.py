@@ -69,7 +69,7 @@ def test_stored_plan_removes_a_record_that_needs_the_sudo_password(hosts: Lab, t
         assert machine.run("find", "/var/lib", "-name", f"*{RECORD_NAME}") == ""
 
 
-def test_account_without_root_reads_the_history_and_a_removed_host_keeps_none(hosts: Lab, tmp_path) -> None:
+def test_history_is_read_with_a_sudo_password_and_a_removed_host_keeps_none(hosts: Lab, tmp_path) -> None:
     LabCluster(hosts).up()
     with opened(hosts, tmp_path) as seen:
         seen.settled()
@@ -77,9 +77,12 @@ def test_account_without_root_reads_the_history_and_a_removed_host_keeps_none(ho
         seen.done("remove-member", "n3", override="lab")
     assert hosts["n3"].run("find", "/var/lib", "-name", "*etcdtui-history*") == ""
 
-    with opened(hosts, tmp_path / "other", hosts=("nosudo@n1", "nosudo@n2")) as seen:
+    prompter = Answers(sudo="pat-secret")
+    with opened(hosts, tmp_path / "other", prompter=prompter, hosts=("pat@n1", "pat@n2")) as seen:
         seen.settled(2)
-        team = seen.session.team.read()
+        # Only etcd's account can enter /var/lib/etcd.
+        assert seen.session.team.read().is_unread
+        team = seen.session.team.read_with_password(seen.session.state())
     assert ([plan.action for plan in team.plans], team.problems) == (["restart-node", "remove-member"], ())
 
 
