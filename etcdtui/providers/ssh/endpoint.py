@@ -441,7 +441,7 @@ class TunneledEndpoint:
             if refusal.code == 1:
                 raise Forbidden(describe_channel_error(refusal, label)) from None
             if refusal.code == 2 and time.monotonic() - began < 1.0:
-                where = "" if name == host.name else f", or {host.name} cannot reach it"
+                where = "" if name == host.name else f", or the host {host.name} cannot reach it"
                 why = f"connection refused: nothing listens on {name}:{port}{where}"
                 # Back off only while the PID is the same. A newly started etcd is tried immediately.
                 same_process = last is not None and last.pid == pid
