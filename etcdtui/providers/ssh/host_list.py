@@ -19,7 +19,6 @@ from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.join.new_host_install import PACKAGE_HINT
 from etcdtui.providers.ssh.host.settings.addresses import host_addresses
 from etcdtui.providers.ssh.inventory import HostInventory
-from etcdtui.suggestions import Command
 
 # -- logging in --------------------------------------------------------------------------------
 
@@ -130,10 +129,8 @@ def plan_add_host(inventory: HostInventory, text: str) -> Operation:
         inventory.profile = replace(inventory.profile, hosts=hosts, discover=discover)
         if profile.config_file is not None:
             return _save(profile.config_file, profile.name, name, text)
-        if discover:
-            return StepResult("")
-        advice = f"add {sanitize(text)} to --ssh from now on, or save the hosts as a profile"
-        return StepResult("", (task(advice, Command("adopt", ("NAME",))),))
+        tasks = () if discover else (task(f"add {sanitize(text)} to --ssh from now on"),)
+        return StepResult(f"this session now watches {name}", tasks)
 
     if profile.config_file is None:
         return Operation(f"use {sanitize(text)} in this session; the cluster has no profile", add)
@@ -167,9 +164,8 @@ def _drop(inventory: HostInventory, host: EtcdHost, file: Path | None) -> StepRe
     inventory.profile = replace(profile, hosts=hosts)
     if file is not None:
         return _save(file, profile.name, host.given_name, "")
-    if hosts == profile.hosts:
-        return StepResult("")
-    return StepResult("", (task(f"do not name {host.given_name} in --ssh any more"),))
+    tasks = () if hosts == profile.hosts else (task(f"do not name {host.given_name} in --ssh any more"),)
+    return StepResult(f"this session no longer watches {host.name}", tasks)
 
 
 def _save(file: Path, profile: str, name: str, text: str) -> StepResult:
@@ -187,7 +183,8 @@ def _save(file: Path, profile: str, name: str, text: str) -> StepResult:
         writer.save(writer.with_values(file, profile, values)[0])
     except ConfigError as error:
         edit = f"add {sanitize(text)} to" if text else f"remove {name} from"
-        return StepResult("", (task(f"{edit} `hosts` of the profile yourself: {error.message}"),))
+        advice = task(f"{edit} `hosts` of the profile yourself: {error.message}")
+        return StepResult(f"{file} was not changed", (advice,))
     return StepResult(f"added {sanitize(text)} to {file}" if text else f"removed {name} from {file}")
 
 
