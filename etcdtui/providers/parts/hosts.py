@@ -241,8 +241,10 @@ class HostAccess(Protocol):
     def create_tls_directory(self, node: str, path: str, pid: int | None) -> None:
         """Create that directory for the account of etcd's process. Without a process, it must exist."""
 
-    def client_connections(self, node: str, ports: Collection[int]) -> tuple[ClientConnection, ...]:
-        """Watch a node's ports for some seconds. Raises ProviderError if that is not possible."""
+    def client_connections(
+        self, node: str, ports: Collection[int], seconds: int
+    ) -> tuple[ClientConnection, ...]:
+        """Watch a node's ports. With 0 seconds, only list the lasting connections. Raises ProviderError."""
 
     def tarball_checksum(self, path: str) -> str:
         """Return the SHA-256 of a local release tarball. Raises ProviderError if it is not one."""

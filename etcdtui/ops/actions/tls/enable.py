@@ -8,17 +8,21 @@ from contextlib import closing, suppress
 from dataclasses import replace
 from itertools import islice
 from pathlib import Path
+from urllib.parse import urlsplit
 
 from etcdtui.errors import AlreadyDone, EtcdtuiError, ManagedElsewhere, NotPermitted
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note, effect, routine, task, warning
 from etcdtui.model.settings.urls import is_plain, with_tls
 from etcdtui.model.text import name_list, sanitize
+from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.actions.certs.inventory import InputRefused
 from etcdtui.ops.actions.members.peer_urls import update_step
+from etcdtui.ops.actions.settings.new_settings import read_settings
 from etcdtui.ops.actions.settings.set_unset import bootstrap_of, profile_step, review_lines
 from etcdtui.ops.actions.tls import first_files
-from etcdtui.ops.actions.tls.members import Changes, TlsMember, read_members
+from etcdtui.ops.actions.tls.members import Changes, TlsMember, read_members, urls_of
+from etcdtui.ops.actions.tls.plain_clients import accepts
 from etcdtui.ops.arguments.base import Args
 from etcdtui.ops.arguments.settings import Reconfigure, Restart
 from etcdtui.ops.arguments.tls import FirstFiles, NoPlainClients
@@ -29,11 +33,13 @@ from etcdtui.ops.engine.verifications import CheckResult
 from etcdtui.ops.shared.clients.lockout import leader_reader
 from etcdtui.ops.shared.reconfigure import NodeChange, change_steps, verifier
 from etcdtui.ops.shared.rolling.steps import move_step, order_notes, plan_order
-from etcdtui.providers.capabilities import has_hosts, settings_of
+from etcdtui.providers.capabilities import has_hosts, on_hosts, settings_of
 from etcdtui.suggestions import Command, Option
 
 NEXT_ROUND = Command("certs enable")
-_VERIFIER = "tls.answers"
+_SERVES_CLIENTS = "tls.clients"
+_SERVES_PEERS = "tls.peers"
+_STREAMS_PER_PEER = 2
 _MANUAL_STEPS = (
     "Issue a peer and a server certificate for each member, and mount them with their CA. After each of the "
     "next steps, restart one member at a time, and wait until it is healthy.",
@@ -133,7 +139,7 @@ class _Planner:
         for node, (add, drop) in updates.items():
             if node not in second:
                 steps += (*add, *drop)
-        for step in self._restarts(second, "serve the peers of {} with TLS"):
+        for step in self._restarts(second, "serve the peers of {} with TLS", verifier=_SERVES_PEERS):
             add, drop = updates[step.node] if isinstance(step.args, Reconfigure) else ((), ())
             steps += (*add, step, *drop)
 
@@ -157,7 +163,9 @@ class _Planner:
         has_users = self._may_have_users()
         changes = {one.node: one.clients_with_both(has_users=has_users) for one in changing}
         self._describe(changes)
-        steps = self._restarts(changes, "also serve the clients of {} with TLS", files, verify=True)
+        steps = self._restarts(
+            changes, "also serve the clients of {} with TLS", files, verifier=_SERVES_CLIENTS
+        )
 
         advertised = (url for one in self.members for url in one.urls_with_both("advertise-client-urls"))
         urls = sanitize(",".join(dict.fromkeys(url for url in advertised if not is_plain(url))), 1000)
@@ -183,7 +191,7 @@ class _Planner:
         changes = {one.node: one.clients_with_tls() for one in self.members if one.has_plain_clients}
         self.notes.append(effect("clients without TLS and a certificate are rejected from now on"))
         self._describe(changes)
-        steps = self._restarts(changes, "turn off plain HTTP on {}", verify=True)
+        steps = self._restarts(changes, "turn off plain HTTP on {}", verifier=_SERVES_CLIENTS)
         # On the last step, the check is still part of a resumed plan.
         steps[-1:] = with_guard(steps[-1:], NoPlainClients(tuple(changes)))
         steps += self._update_profile()
@@ -261,7 +269,7 @@ class _Planner:
         files: Mapping[str, FirstFiles] | None = None,
         *,
         tag: str = "",
-        verify: bool = False,
+        verifier: str = "",
     ) -> list[Step]:
         node_changes = []
         for one in self.members:
@@ -271,7 +279,7 @@ class _Planner:
             change = NodeChange(
                 one.node,
                 title.format(sanitize(one.node)),
-                verifier=_VERIFIER if verify else "",
+                verifier=verifier,
                 settings=settings,
                 settings_paths=tuple(edit.path for edit in edits),
             )
@@ -327,7 +335,29 @@ def _peer_url_steps(one: TlsMember) -> tuple[tuple[Step, ...], tuple[Step, ...]]
     return change(old, both), change(both, new)
 
 
-@verifier(_VERIFIER)
+@verifier(_SERVES_PEERS)
+def _accepts_peers(node: str, _args: Args, context: Context) -> CheckResult:
+    """A member that rejects its peers still looks healthy, because it dials those that have not changed."""
+    settings = read_settings(context.provider, node)
+    listeners = urls_of(settings, "listen-peer-urls")
+    ports = {urlsplit(url).port or 0 for url in listeners if url.startswith("https:")}
+    connections = attempt(lambda: on_hosts(context.provider).client_connections(node, ports, 0))
+    if isinstance(connections, Unknown):
+        # The check of the quorum still comes before each restart.
+        return CheckResult(done=True, text=f"not checked: the peers' connections ({connections.reason})")
+
+    count = sum(any(accepts(url, *one.server) for url in listeners) for one in connections)
+    if count >= _STREAMS_PER_PEER * (len(context.state().members) - 1):
+        return CheckResult(done=True, text=f"{node} accepts its peers with TLS")
+    renew = Command("certs renew").with_option("from", "DIR")
+    return CheckResult(
+        done=False,
+        text=f"the peers cannot connect to {node} with TLS: each peer certificate must have the addresses "
+        f"that its host connects from; replace them with {renew}",
+    )
+
+
+@verifier(_SERVES_CLIENTS)
 def _answers_with_tls(node: str, _args: Args, context: Context) -> CheckResult:
     """A healthy member may serve only one of the schemes, and so lose etcdtui later or its clients now."""
     row = context.fresh().row_of_node(node)

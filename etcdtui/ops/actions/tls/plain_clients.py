@@ -71,8 +71,8 @@ def _clients_of(facts: Facts, name: str) -> _Clients:
     is_pinged = pings_clients(running.get(PING))
     ports = {urlsplit(url).port or 0 for url in plain}
     clients = []
-    for connection in on_hosts(facts.provider).client_connections(name, ports):
-        listener = next((url for url in plain if _accepts(url, *connection.server)), None)
+    for connection in on_hosts(facts.provider).client_connections(name, ports, WATCH_PERIOD):
+        listener = next((url for url in plain if accepts(url, *connection.server)), None)
         # etcd's JSON gateway is a client of its own process.
         if listener is not None and (not connection.pid or connection.pid != node.pid):
             uses_tls = with_tls(listener) in listeners and connection.uses_tls(is_pinged=is_pinged)
@@ -85,7 +85,7 @@ def _origin(address: str, node: str) -> str:
     return f" on {node}" if ip and ip.is_loopback else ""
 
 
-def _accepts(listener: str, address: str, port: int) -> bool:
+def accepts(listener: str, address: str, port: int) -> bool:
     """Return whether a connection is for this listener. Another etcd may have the port at another address."""
     parts = urlsplit(listener)
     own = parse_ip(parts.hostname or "0.0.0.0")  # noqa: S104  # etcd's meaning of an empty host

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 
 import pytest
 
-from etcdtui.exit_codes import REFUSED
+from etcdtui.exit_codes import FAILED, REFUSED
 from tests.released.hosts import ADDRESSES, isolated
 from tests.support.authority import CLIENT, Authority
 from tests.support.tools import etcd
@@ -131,13 +131,14 @@ def own_files_and_users(hosts):
     files = hosts.root / "own"
     authority = Authority()
     authority.write(files, "client", names=(), usages=(CLIENT,))
-    for number, address in enumerate(ADDRESSES[:2], 1):
-        authority.write(files / f"n{number}", "member", names=(address,))
+    # On one machine, a connection comes from the address that it goes to.
+    authority.write(files / "n1", "member", names=ADDRESSES[:2])
     first_round = ("certs", "enable", f"--from={files}", "--yes")
     assert "has no peer certificate for n3" in run(hosts, *first_round, code=REFUSED)
     assert not (hosts.root / "etcdtui-certs").exists()
 
-    authority.write(files / "n3", "member", names=ADDRESSES[2:])
+    for name in ("n1", "n2", "n3"):
+        authority.write(files / name, "member", names=ADDRESSES)
     # The first member has both peer URLs, and is about to restart with TLS.
     interrupt(hosts, "[7/15] run", *first_round)
     assert "round 1 of 3" in run(hosts, "resume", "--yes")
@@ -151,6 +152,24 @@ def own_files_and_users(hosts):
 @pytest.mark.long
 def test_own_files_work_on_a_cluster_with_users():
     isolated(own_files_and_users)
+
+
+def certificates_without_the_source_address(hosts):
+    hosts.start()
+    files = hosts.root / "own"
+    authority = Authority()
+    authority.write(files, "client", names=(), usages=(CLIENT,))
+    for number, address in enumerate(ADDRESSES, 1):
+        authority.write(files / f"n{number}", "member", names=(address,))
+
+    output = run(hosts, "certs", "enable", f"--from={files}", "--yes", code=FAILED)
+    assert "the peers cannot connect to n1" in output and "rolled back" in output
+    assert all(succeeds(client(hosts, url, "put", "a", "b")) for url in PLAIN)
+
+
+@pytest.mark.long
+def test_member_that_rejects_its_peers_is_rolled_back():
+    isolated(certificates_without_the_source_address)
 
 
 def one_member(hosts):

@@ -5,12 +5,12 @@ import re
 from collections.abc import Collection
 from typing import NamedTuple
 
-from etcdtui.model.observed.connections import WATCH_PERIOD, ClientConnection
+from etcdtui.model.observed.connections import ClientConnection
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.commands.shell import checked
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
-_WATCH = Script(script_file(__name__, "connections.sh"), optional="perl python3 ss")
+_WATCH = Script(script_file(__name__, "connections.sh"), needs="sleep", optional="perl python3 ss")
 _SOCKET = re.compile(r"^\d+\s+\d+\s+(\S+):(\d+)\s+(\S+):(\d+)(.*(?:\n\s.*)?)", re.MULTILINE)  # text of ss
 _OWNER = re.compile(r'users:\(\("(.*?)",pid=(\d+)')  # text of ss
 
@@ -25,12 +25,12 @@ class _Socket(NamedTuple):
     largest_packet: int
 
 
-def client_connections(host: EtcdHost, ports: Collection[int]) -> tuple[ClientConnection, ...]:
+def client_connections(host: EtcdHost, ports: Collection[int], seconds: int) -> tuple[ClientConnection, ...]:
     """See `HostAccess.client_connections`."""
     host.shell.unlock()
-    argv = script(_WATCH, str(WATCH_PERIOD), *map(str, ports))
-    result = host.shell.run_privileged(argv, timeout=WATCH_PERIOD + 30)
-    what = f"{host.name}: watching its client port needs root, ss, and python3 or perl"
+    argv = script(_WATCH, str(seconds), *map(str, ports))
+    result = host.shell.run_privileged(argv, timeout=seconds + 30)
+    what = f"{host.name}: watching a port needs root, ss, and python3 or perl"
     return parse_connections(checked(result, what).text, ports)
 
 

@@ -1,5 +1,5 @@
-# Lists the connections of TCP ports, watches what arrives there, and lists them again. Needs root.
-# Inputs: the seconds to watch, then the ports.
+# Lists the connections of TCP ports, watches what arrives there, and lists them again.
+# Inputs: the seconds to watch, which needs root, or 0 to only list them; then the ports.
 # Output: three parts, separated by "@". The first and the last are from ss. The second has a line
 #   "SOURCE PORT DESTINATION PORT KIND" for each sender, with addresses in hex. KIND is 1 if a packet has
 #   started with the header of a TLS record, and 0 if one has not. No content leaves the host.
@@ -70,4 +70,6 @@ while (1) {
     fi
 }
 
-list; echo @; watch "$seconds" "$@"; echo @; list
+list; echo @
+if [ "$seconds" = 0 ]; then sleep 1; else watch "$seconds" "$@"; fi
+echo @; list
