@@ -3,7 +3,6 @@
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
-from functools import partial
 from pathlib import Path
 from typing import Concatenate, Protocol
 
@@ -30,6 +29,7 @@ from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.providers.ssh.inventory import HostInventory
 from etcdtui.tasks import parallel
 lazy from etcdtui.etcd.salvage.scratch import ScratchEtcd
+lazy from etcdtui.model.observed.connections import ClientConnection
 lazy from etcdtui.providers.certs.kubeadm import Kubeadm
 lazy from etcdtui.providers.inspection import NodeAccess
 lazy from etcdtui.providers.leftovers.directory_search import write_note_file
@@ -365,9 +365,6 @@ class SshSettings(_Part):
 
 
 class SshHostAccess(_Part):
-    tls_directory = _delegate(lambda host: partial(own_directory.tls_directory, host))
-    create_tls_directory = _delegate(lambda host: partial(own_directory.create_tls_directory, host))
-    client_connections = _delegate(lambda host: partial(connections.client_connections, host))
     resolve_on = _delegate(lambda host: host.reconfiguration.resolve)
 
     def container_exec(self, node: str) -> tuple[str, ...]:
@@ -438,6 +435,17 @@ class SshHostAccess(_Part):
     def separate_wal_dir(self, node: str) -> str:
         detected = self._host(node).etcd
         return detected.wal_dir if is_separate(detected.data_dir, detected.wal_dir) else ""
+
+    def tls_directory(self, node: str) -> str:
+        return own_directory.tls_directory(self._host(node))
+
+    def create_tls_directory(self, node: str, path: str, pid: int | None) -> None:
+        own_directory.create_tls_directory(self._host(node), path, pid)
+
+    def client_connections(
+        self, node: str, ports: Collection[int], seconds: int
+    ) -> tuple[ClientConnection, ...]:
+        return connections.client_connections(self._host(node), ports, seconds)
 
     def tarball_checksum(self, path: str) -> str:
         return checked_tarball(Path(path))

@@ -100,7 +100,7 @@ class Supplied:
         """Return the files by node, and the notes for the review. Raises InputRefused."""
         notes = []
         files = {}
-        anchors = {}
+        anchors = dict[x509.Certificate | None, None]()
         for one, roles in wanted:
             leaves = []
             for role in roles:
