@@ -3,26 +3,11 @@
 import posixpath
 
 from etcdtui.providers.certs.layout import OWN_DIRECTORY
-from etcdtui.providers.script import Script, script
+from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
-# A new file gets the owner of its directory, which must therefore be the account of the running etcd.
-_CREATE = Script(
-    """
-set -e; umask 022
-directory=$1 pid=$2
-if [ -z "$pid" ]; then
-    # An interrupted step has created the directory before it stopped etcd.
-    [ -d "$directory" ] || { echo "etcd does not run, so its account is unknown: start it" >&2; exit 1; }
-    exit 0
-fi
-owner=$(awk '/^Uid:/ { user = $2 } /^Gid:/ { print user ":" $2 }' "/proc/$pid/status")
-mkdir -p -- "$directory"
-[ "$(id -u)" != 0 ] || chown -h -- "$owner" "$directory"
-""",
-    needs="awk chown id mkdir",
-)
+_CREATE = Script(script_file(__name__, "own_directory.sh"), needs="awk chown id mkdir")
 
 
 def tls_directory(host: EtcdHost) -> str:
