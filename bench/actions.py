@@ -184,6 +184,9 @@ def access(cluster: Cluster) -> None:
     password = cluster.root / "password"
     password.write_text("only for this benchmark")
     password.chmod(0o600)
+    # The store looks like that of Kubernetes, whose API servers must keep their access.
+    cluster.etcdctl("user", "add", "kube-apiserver-etcd-client", "--no-password")
+    cluster.etcdctl("user", "grant-role", "kube-apiserver-etcd-client", "root")
     cluster.act("auth-enable", "--password-file", password)
 
     file = cluster.root / "config.yaml"
