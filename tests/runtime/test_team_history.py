@@ -1,6 +1,7 @@
 """Every account sees the finished plans of all accounts."""
 
 import json
+import os
 import subprocess
 import time
 from dataclasses import replace
@@ -131,6 +132,15 @@ def test_file_on_a_host_is_bounded_and_follows_no_symlink(tmp_path):
     lines = [replace(STOP, plan=str(n)).line() for n in range(MAX_LINES)]
     assert append(*lines).splitlines() == (tmp_path / "history").read_text().splitlines() == lines
     assert {path.name for path in tmp_path.iterdir()} == {"history", "private"}
+
+
+@pytest.mark.skipif(os.getuid() != 0, reason="needs root")
+def test_root_writes_as_the_owner_of_the_directory(tmp_path):
+    (folder := tmp_path / "etcd").mkdir()
+    os.chown(folder, 1234, 1234)
+    argv = script(history._SCRIPT, "append", str(MAX_BYTES), str(MAX_LINES), LINE_START, f"{folder}/history")
+    subprocess.run(argv, input=STOP.line(), text=True, capture_output=True, check=True)
+    assert (folder / "history").stat().st_uid == 1234
 
 
 @pytest.mark.slow

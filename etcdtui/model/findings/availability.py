@@ -362,11 +362,12 @@ def _regain(state: ClusterState, row: EndpointRow) -> tuple[str, ...]:
         return (f"if {name} still has its data, start its etcd",)
     if row.node is not None and row.node.run_state.has_process:
         return (f"repair the error in the log of {name}, or the route to it; if its etcd hangs, restart it",)
-    start = f"start etcd on {name}, or bring its machine or its network back"
+    # A member that starts empty under its old ID could vote against the writes that it has acknowledged.
+    start = f"bring the machine or the network of {name} back; start its etcd only if it still has its data"
     if row.member is None:
         return (start,)
     remove = f"etcdctl member remove {row.member.hex_id}"
-    return start, f"only if it is gone for good and the others have a quorum, run `{remove}`"
+    return start, f"only if it or its data is gone for good and the others have a quorum, run `{remove}`"
 
 
 @observing

@@ -45,7 +45,7 @@ _BY_STEP: dict[Step, tuple[Code, ...]] = {
     "add a member on another machine, then remove one of these; use at least three machines":
         (Code.VOTERS_SHARE_MACHINE,),
     # Members that do not serve.
-    "start etcd on the members that are missing, or bring their machines or their network back":
+    "bring back the machines or the network of the missing members; start none that has lost its data":
         (Code.MEMBER_WAITING, Code.MEMBER_NEVER_STARTED, Code.MEMBER_WITHOUT_NODE,
          Code.QUORUM_LOST, Code.LEADER_UNKNOWN, Code.POD_NODE_LOST, Code.POD_STOPPED),
     "start its etcd, or repair the route, the login or the TLS settings; if it is slow, raise --timeout":

@@ -74,7 +74,13 @@ def test_dead_learner_does_not_explain_the_failure_tolerance():
     assert Code.NO_FAILURE_TOLERANCE in [group.first.code for group in overview_of(findings(state)).risks]
 
 
-@pytest.mark.parametrize(("state", "safe"), [(ENDPOINTS, "start etcd on n3"), (OFF, "bring n3 back")])
+@pytest.mark.parametrize(
+    ("state", "safe"),
+    [
+        (ENDPOINTS, "bring the machine or the network of n3 back; start its etcd only if it still has"),
+        (OFF, "bring n3 back"),
+    ],
+)
 def test_safe_remedy_comes_before_the_removal(state, safe):
     manual = manual_of(overview_of(findings(state)).causes[0].first)
     assert manual.startswith(safe) and "remove" in manual

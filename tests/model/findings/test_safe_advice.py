@@ -32,7 +32,7 @@ from tests.ops.remedy_states import draw_state
 KEEP_THE_KEYS = {
     "start-node", "stop-node", "restart-node", "kill-node", "start-all", "stop-all", "bootstrap",
     "auth-enable", "auth-disable", "move-leader", "add-member", "promote", "update-peer-urls",
-    "change-address", "reboot",
+    "change-address", "reboot", "certs-enable",
     "rolling-restart", "settings-set", "settings-unset", "upgrade", "downgrade", "snapshot-save", "compact",
     "defrag", "defrag-member", "free-space", "disarm-alarm", "harden", "certs-renew", "certs-renew-kubeadm",
     "certs-rotate-ca", "allow-api-servers",

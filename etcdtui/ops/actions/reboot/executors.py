@@ -5,6 +5,7 @@ from functools import partial
 from etcdtui.errors import EtcdtuiError, GuardRefused, NodeError, NoHostAnswers
 from etcdtui.model.notes import StepResult
 from etcdtui.model.text import sanitize
+from etcdtui.model.verdict import stopped_nodes
 from etcdtui.ops.actions.reboot.checks import other_minor
 from etcdtui.ops.arguments.reboot import RebootHost, RunCommand
 from etcdtui.ops.engine.answers import Refusal
@@ -46,8 +47,8 @@ def _run_command(args: RunCommand, context: Context) -> StepResult:
 @executor(RebootHost)
 def _reboot(args: RebootHost, context: Context) -> StepResult:
     machine = on_hosts(context.provider).machine(args.node)
-    nodes = map(context.fresh().node, args.nodes)
-    running = [node.name for node in nodes if node is not None and not node.run_state.has_ended]
+    stopped = stopped_nodes(context.fresh())
+    running = [name for name in args.nodes if name not in stopped]
     if running and not machine.has_rebooted(args.boot, args.job):
         # Only the step that stops it checks the quorum.
         raise GuardRefused(

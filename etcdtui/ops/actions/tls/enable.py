@@ -338,16 +338,20 @@ def _peer_url_steps(one: TlsMember) -> tuple[tuple[Step, ...], tuple[Step, ...]]
 @verifier(_SERVES_PEERS)
 def _accepts_peers(node: str, _args: Args, context: Context) -> CheckResult:
     """A member that rejects its peers still looks healthy, because it dials those that have not changed."""
+    peers = len(context.state().members) - 1
+    if not peers:
+        return CheckResult(done=True, text=f"{node} has no peers")
+
     settings = read_settings(context.provider, node)
     listeners = urls_of(settings, "listen-peer-urls")
     ports = {urlsplit(url).port or 0 for url in listeners if url.startswith("https:")}
     connections = attempt(lambda: on_hosts(context.provider).client_connections(node, ports, 0))
     if isinstance(connections, Unknown):
-        # The check of the quorum still comes before each restart.
-        return CheckResult(done=True, text=f"not checked: the peers' connections ({connections.reason})")
+        # Two such members would lose the quorum when the third restarts, and no check before would tell.
+        return CheckResult(done=False, text=f"cannot list the peers' connections: {connections.reason}")
 
     count = sum(any(accepts(url, *one.server) for url in listeners) for one in connections)
-    if count >= _STREAMS_PER_PEER * (len(context.state().members) - 1):
+    if count >= _STREAMS_PER_PEER * peers > 0:
         return CheckResult(done=True, text=f"{node} accepts its peers with TLS")
     renew = Command("certs renew").with_option("from", "DIR")
     return CheckResult(

@@ -55,8 +55,9 @@ def _listed(labels: Iterable[str]) -> str:
 
 
 def _clients_of(facts: Facts, name: str) -> _Clients:
-    node = facts.state.node(name)
-    if node is None or node.run_state.has_ended:
+    if (node := facts.state.node(name)) is None:
+        raise NodeError(f"{name}: its host was not read")
+    if node.run_state.has_ended:
         # A resumed plan may find its node stopped.
         return []
 

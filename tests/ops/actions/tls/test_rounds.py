@@ -1,18 +1,23 @@
 """The settings of each round, and telling plain clients from TLS clients. test_real.py has real etcd."""
 
+import os
+import subprocess
 from types import SimpleNamespace
 
 import pytest
 
-from etcdtui.errors import AlreadyDone, CannotPlan, ManagedElsewhere
+from etcdtui.errors import AlreadyDone, CannotPlan, ManagedElsewhere, NodeError
 from etcdtui.model.settings.config_file import changed_file, load
 from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.setting import Setting
 from etcdtui.model.settings.urls import has_tls_only_host, preferring_tls
 from etcdtui.model.settings.values import file_values
+from etcdtui.ops.actions.tls import enable
 from etcdtui.ops.actions.tls.enable import plan_enable
 from etcdtui.ops.actions.tls.members import TlsMember
 from etcdtui.ops.engine.action import Request
+from etcdtui.providers.script import script
+from etcdtui.providers.ssh.host.tls import own_directory
 from etcdtui.providers.ssh.host.tls.connections import parse_connections
 from tests.model import build
 
@@ -121,3 +126,25 @@ def test_connection_counts_as_tls_only_with_evidence(packets, size, idle, is_pin
 def test_client_that_connects_only_briefly_is_seen():
     (connection,) = parse_connections(f"@\n{PACKET} 0\n@\n", [2379])
     assert connection.uses_tls(is_pinged=True) is False
+
+
+@pytest.mark.parametrize(("members", "is_done"), [(3, False), (1, True)])
+def test_unread_connections_do_not_show_that_a_member_accepts_its_peers(monkeypatch, members, is_done):
+    def without_ss(*_args):
+        raise NodeError("ss: not found")
+
+    monkeypatch.setattr(enable, "read_settings", lambda *_args: MemberSettings({}))
+    monkeypatch.setattr(enable, "on_hosts", lambda _provider: SimpleNamespace(client_connections=without_ss))
+    context = SimpleNamespace(provider=None, state=lambda: SimpleNamespace(members=range(members)))
+    assert enable._accepts_peers("n1", None, context).done is is_done
+
+
+def test_directory_is_not_handed_to_etcd_through_a_link(tmp_path):
+    def create(parent):
+        argv = script(own_directory._CREATE, f"{tmp_path}/{parent}/etcdtui-certs/n1", str(os.getpid()))
+        return subprocess.run(argv, capture_output=True, check=False).returncode
+
+    (tmp_path / "etc").mkdir()
+    (tmp_path / "etc/etcdtui-certs").symlink_to(tmp_path / "etc")
+    assert create("etc") and not (tmp_path / "etc/n1").exists()
+    assert not create("home") and (tmp_path / "home/etcdtui-certs/n1").is_dir()

@@ -5,14 +5,14 @@ from collections.abc import Sequence
 
 from etcdtui.errors import NodeError
 from etcdtui.model.timeline.team import HISTORY_NAME, LINE_START, MAX_BYTES, MAX_LINES
-from etcdtui.providers.preludes import EXISTS
+from etcdtui.providers.preludes import BECOME, EXISTS
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.commands.shell import checked
 from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
 _TIMEOUT = 5.0
-_SCRIPT = Script(EXISTS, script_file(__name__, "history.sh"), needs="cat grep mv rm tail")
+_SCRIPT = Script(BECOME, EXISTS, script_file(__name__, "history.sh"), needs="cat grep mv rm stat tail")
 
 
 class HostHistory:

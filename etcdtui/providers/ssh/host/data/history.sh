@@ -5,7 +5,7 @@
 
 mode=$1 bytes=$2 lines=$3 start=$4; shift 4
 [ "$mode" != delete ] || exec rm -f -- "$@"
-umask 022; set -C
+umask 022
 for file; do
     if [ ! -L "$file" ] && exists "$file"; then set -- "$file"; break; fi
 done
@@ -15,16 +15,25 @@ old() {
     text=$(tail -c "$bytes" -- "$1") || return
     printf '%s\n' "$text" | LC_ALL=C grep -a "^$start" || :
 }
+# Root writes as the owner of the directory, who could otherwise link the new file to a disk.
+put() (
+    cd -P -- "${1%/*}/" && owner=$(stat -c %u .) && group=$(stat -c %g .) || exit
+    as='' name=${1##*/}
+    [ ! -d "$name" ] || exit
+    [ "$(id -u)" != 0 ] || [ "$owner" = 0 ] || become "$owner" "$group" || exit
+    part=$name.etcdtui-part.$$
+    $as sh -C -c 'cat >"$1"' sh "$part" && $as mv -f -- "$part" "$name" && exit
+    rm -f -- "$part"
+    exit 1
+)
 [ "$mode" = append ] || { old "$1"; exit; }
 new=$(cat)
 for file; do
-    part=$file.etcdtui-part.$$
     kept=$(old "$file") || exit
     all=$(printf '%s\n' ${kept:+"$kept"} "$new" | tail -n "$lines")
-    if [ ! -d "$file" ] && printf '%s\n' "$all" >"$part" && mv -f -- "$part" "$file"; then
+    if printf '%s\n' "$all" | put "$file"; then
         printf '%s\n' "$all"
         exit
     fi
-    rm -f -- "$part"
 done
 exit 1

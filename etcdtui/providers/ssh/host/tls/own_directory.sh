@@ -10,5 +10,11 @@ if [ -z "$pid" ]; then
     exit 0
 fi
 owner=$(awk '/^Uid:/ { user = $2 } /^Gid:/ { print user ":" $2 }' "/proc/$pid/status")
-mkdir -p -- "$directory"
-[ "$(id -u)" != 0 ] || chown -h -- "$owner" "$directory"
+parent=${directory%/*} name=${directory##*/}
+case $name in .*) echo "$directory is not a member's directory" >&2; exit 1;; esac
+mkdir -p -- "$parent"
+cd -P -- "$parent"
+# etcd's account may own the directory above. With a link there, it would be given any directory.
+[ "${PWD##*/}" = "${parent##*/}" ] || { echo "$parent is a symbolic link: remove it" >&2; exit 1; }
+mkdir -p -- "$name"
+[ "$(id -u)" != 0 ] || chown -h -- "$owner" "$name"
