@@ -262,8 +262,8 @@ def plan_restart_node(request: Request) -> Plan:
         steps = [restart_step(provider, row, node, (quorum,))]
     else:
         guards = (NodeRunning(node.name), quorum)
-        # `check_comeback` has the same answer from the survey.
-        start = start_step(provider, row, node, guard=False, check=False)
+        # For a healthy voter, `check_comeback` has the same answer from the survey.
+        start = start_step(provider, row, node, guard=False, check=not is_healthy_voter(request.state, row))
         steps = [stop_step(provider, row, node, guards), start]
         consequences.append(routine(f"if the start fails, {name} stays stopped"))
     return make_plan(

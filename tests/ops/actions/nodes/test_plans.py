@@ -6,7 +6,7 @@ from typing import cast
 
 import pytest
 
-from etcdtui.errors import NotOffered, UsageError
+from etcdtui.errors import GuardRefused, NotOffered, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Reading, RunState
 from etcdtui.model.notes import Topic
 from etcdtui.ops.engine.action import Request, Scope
@@ -209,3 +209,20 @@ def test_advice_after_the_stop_of_one_node(nodes, advice):
     state = picture(simple().members, nodes, {url(n): answer(n) for n in (1, 2, 3)})
     notes = make("stop-node", state, nodes[0].name).notes
     assert [note.sentence() for note in notes if note.topic is Topic.START_AGAIN] == [advice]
+
+
+def test_restart_of_an_unhealthy_member_is_refused_if_its_service_would_not_start(monkeypatch):
+    def refuse():
+        raise GuardRefused("the unit is masked")
+
+    provider = PlanningProvider()
+    start = provider.lifecycle.plan_start("n3")
+    state = picture(
+        simple().members, simple().nodes, {url(1): answer(1), url(2): answer(2), url(3): silent()}
+    )
+    request = Request(state, provider, state.row_of_node("n3"), {}, "p1")
+    assert len(BY_ID["restart-node"].plan(request).steps) == 2
+
+    monkeypatch.setattr(provider.lifecycle, "plan_start", lambda _node: replace(start, check=refuse))
+    with pytest.raises(GuardRefused, match="masked"):
+        BY_ID["restart-node"].plan(request)
