@@ -279,15 +279,16 @@ class RunningChecks:
     ) -> None:
         self._table = table
         self._facts_of = facts_of
+        self._reviewed_at = reviewed_at
         self._passed_at: dict[Precondition, float | None] = dict.fromkeys(table, reviewed_at)
         self.surveys: Surveys = {}
         """Those of the review, if this process has made it. Its steps compare their nodes with them."""
         self.survey_again: Callable[[ClusterState], Surveys] = lambda _state: {}
         """Repeats the survey of the review."""
 
-    def forget(self) -> None:
-        """Ask all preconditions again that are due, because a node has changed since they passed."""
-        self._passed_at = dict.fromkeys(self._table)
+    def forget(self, *, keeps_review: bool = False) -> None:
+        """Ask the due preconditions again, because a node or the cluster has changed since they passed."""
+        self._passed_at = dict.fromkeys(self._table, self._reviewed_at if keeps_review else None)
 
     def ask_nodes(self, plan: Plan, index: int, state: ClusterState) -> Evaluation:
         """Ask the preconditions that read the nodes and are due before a step."""

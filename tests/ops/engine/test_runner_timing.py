@@ -227,11 +227,14 @@ def polls_until_run(cluster: Cluster, index: int) -> int:
     return counts[0]
 
 
-def run_with_check(cluster: Cluster, plan: Plan, check: Callable[[Facts], Any], **setup: Any) -> Result:
+def run_with_check(
+    cluster: Cluster, plan: Plan, check: Callable[[Facts], Any], review_age: float = 0, **setup: Any
+) -> Result:
     """Run a plan with the live preconditions, and one that reads the node of a stop."""
     table = [entry for entry in PRECONDITIONS if entry.is_live]
     table.append(Precondition("test", (StopNode,), check, Repeat.BEFORE_STEP, **setup))
-    checks = RunningChecks(table, lambda now, state: facts_of(now, Request(state, cluster)), time.monotonic())
+    reviewed_at = time.monotonic() - review_age
+    checks = RunningChecks(table, lambda now, state: facts_of(now, Request(state, cluster)), reviewed_at)
     return Runner(cluster, checks).run(plan)
 
 
@@ -253,14 +256,16 @@ def test_voter_that_fails_while_the_nodes_are_read_prevents_a_stop(cluster, monk
     assert "would leave 1 of 3 voters" in result.message and cluster.sent == []
 
 
-def test_nodes_are_checked_again_if_the_poll_under_the_lock_differs(cluster):
+@pytest.mark.parametrize("is_slow", [False, True])
+def test_nodes_are_checked_again_if_the_poll_under_the_lock_differs(cluster, is_slow):
     plan = planned(cluster, "stop-node")
     cluster.world.leader = 2
 
     def check(facts):
         return [Refusal("it leads")] if facts.state.leader_id == 2 else []
 
-    assert (run_with_check(cluster, plan, check).message, cluster.sent) == ("it leads", [])
+    result = run_with_check(cluster, plan, check, review_age=60, is_slow=lambda _: is_slow)
+    assert (result.message, cluster.sent) == ("it leads", [])
 
 
 @pytest.mark.parametrize(

@@ -108,6 +108,7 @@ class Gate:
             self._poll(step)
             if outline(run.state) == outline(given):
                 return [*self._ask_live(0), *evaluation.refusals]
+            self.preconditions.forget(keeps_review=True)
         elif given is None or run.index == 0 or not can_share(run.context, given):
             self._poll(step)
 
