@@ -143,6 +143,16 @@ def test_stamp_of_a_stopped_etcd_shows_other_data(member):
     assert not member.holds(survey)
 
 
+def test_stamp_does_not_reveal_a_file_that_is_linked_as_a_wal(member):
+    member.host.record()
+    member.stop()
+    (member.root / "secret").write_bytes(b"password")
+    (member.root / "data/member/wal/z.wal").symlink_to(member.root / "secret")
+
+    stamp = member.survey(Section.SERVICE).stamp
+    assert "z.wal" in stamp.text and b"password".hex(" ") not in stamp.text
+
+
 def test_newer_copy_is_found_by_the_survey_of_a_start(member):
     member.host.record()
     member.stop()

@@ -9,7 +9,7 @@ from etcdtui.providers.ssh.host.detect.mounts import FSTAB
 from etcdtui.providers.ssh.host.host import RECORDS, Host
 from etcdtui.providers.ssh.host.service.managers import manager_of
 
-_STAMP = Script(script_file(__name__, "stamp.sh"), needs="stat", optional="od systemctl")
+_STAMP = Script(script_file(__name__, "stamp.sh"), needs="stat", optional="cksum od systemctl")
 
 
 def stamp_command(host: Host, *, expects_exit: bool = False) -> Command | None:

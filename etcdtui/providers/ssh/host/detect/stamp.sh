@@ -14,8 +14,9 @@ if [ -z "$pid" ]; then
     case ${SUDO_USER-} in '' | *[!A-Za-z0-9._@-]*) ;; *) eval "home=~$SUDO_USER";; esac
     set -- "$@" "$home/$saved" "$data/member/snap/db" "$wal"/*.wal
     for last; do :; done
-    # The beginning of a WAL file has the IDs of its cluster and member.
-    od -An -v -tx1 -N 128 "$last"
+    # The beginning of a WAL file has the IDs of its cluster and member. Only its checksum is printed, because
+    # etcd's account can make it a link to any file, and every account can read a stamp in a step's arguments.
+    od -An -v -tx1 -N 128 "$last" | cksum
 elif read -r status 2>/dev/null < "/proc/$pid/stat"; then
     # shellcheck disable=SC2086
     start_time ${status##*) }
