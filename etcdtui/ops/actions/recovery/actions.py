@@ -363,7 +363,15 @@ def _best(pairs: tuple[Pair, ...], held: Mapping[str, StoredData]) -> str | None
 
 def _wanted_survivor(request: Request, pairs: tuple[Pair, ...], held: Mapping[str, StoredData]) -> str:
     """Return the node that the operator has named, or else the best one; empty if that is unknown."""
-    return RecoverOptions.of(request).node or _keeper(request.state, held) or _best(pairs, held) or ""
+    named = RecoverOptions.of(request).node
+    if not named:
+        return _keeper(request.state, held) or _best(pairs, held) or ""
+    if any(node.is_named(named) for _, node in pairs):
+        return named
+
+    # A review calls a node by its member's name.
+    row = request.state.find(named)
+    return row.node.name if row is not None and row.node is not None else named
 
 
 def _data_rank(held: Mapping[str, StoredData], pair: Pair) -> tuple[int, int, int]:

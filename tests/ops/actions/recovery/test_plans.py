@@ -56,6 +56,14 @@ def test_survivor_with_the_highest_raft_index_is_proposed() -> None:
         actions.plan_recover_quorum(Request(simple(3, down=(1, 2, 3)), PlanningProvider()))
 
 
+@pytest.mark.parametrize(("typed", "node"), [("n2", "n2"), ("m2", "n2"), ("m9", "m9")])
+def test_survivor_can_be_named_like_its_member(typed, node):
+    state = simple(3, down=(1, 2, 3))
+    rows = tuple(replace(row, member=replace(row.member, name=f"m{row.name[1]}")) for row in state.rows)
+    request = Request(replace(state, rows=rows), PlanningProvider(), options={"node": typed})
+    assert actions._wanted_survivor(request, pairs_of(request), {}) == node
+
+
 def test_undamaged_node_wins_a_tie():
     (row, first), *others = pairs_of(Request(simple(3, down=(1, 2, 3)), PlanningProvider()))
     pairs = ((row, replace(first, detail="panic: page 4 already freed")), *others)
