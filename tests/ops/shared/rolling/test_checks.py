@@ -99,7 +99,7 @@ ONE_UP = seen(3, down=(1, 2, 3))
         (settled(), seen(3), (True, False, 5), "n3 is healthy with etcd 3.5.1 for 5 s, and so are the other"),
         (settled(member=None), seen(3), (True, False, 5), "n3 is healthy"),
         (settled(), seen(3, down=(3,)), (False, True, 3), "n3 is stopped"),
-        (settled(), with_node(seen(3), 3, run_state=FAILED, detail="exit 1"), (False, True, 3), "n3 is fail"),
+        (settled(), with_node(seen(3), 3, run_state=FAILED, detail="exit 1"), (False, True, 3), "n3 has failed"),
         (settled(), seen(3, denied=(3,)), (False, False, 0), "n3 is not healthy yet: not permitted permissi"),
         (settled("n7", 7), seen(3), (False, False, 0), "n7 is not healthy yet: not there"),
         (settled(), seen(3, down=(2,)), (False, False, 0), "n3 is healthy; n2 is down"),
