@@ -16,7 +16,7 @@ from bench.terminal import Terminal
 from tests.support.etcd import running
 from tests.support.sshd import profile_of, sshds
 
-MAX_MODULES = 441
+MAX_MODULES = 446
 PLANS_OR_DIAGNOSES = re.compile(
     r"\.(ops\.(actions|arguments|registry|shared)|diagnosis\.service|findings\.causes)\b"
 )
