@@ -99,9 +99,9 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
             # An open console would take CPU from the peer.
             peer = _with_ssh(config, root / "ours/data/m0.pid", urls, rounds)
 
-    for key, name, goal in (("x", "stop", 0.9), ("s", "start", 1.2), ("r", "restart", 1.2)):
+    for key, name in (("x", "stop"), ("s", "start"), ("r", "restart")):
         figures = medians(ours[name], peer[name])
-        yield Row(f"`{key}`: {name} a member on a host", "one `ssh -J` command", "s", goal, *figures)
+        yield Row(f"`{key}`: {name} a member on a host", "one `ssh -J` command", "s", 1, *figures)
         figures = medians(ours[f"review of {name}"], peer["login"])
         yield Row(f"`{key}`, until the review", "`ssh -J JUMP HOST true`", "s", 0.4, *figures)
 
