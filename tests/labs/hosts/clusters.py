@@ -252,7 +252,8 @@ class LabCluster:
     def stays_dead(self, machine: Machine) -> None:
         """Kill a node's etcd and prevent it from being restarted automatically."""
         if self.kinds[machine.name] == "static":
-            machine.run("mv", MANIFEST_FILE, ASIDE)
+            # An interrupted plan may have stopped the pod already.
+            machine.run("sh", "-c", '[ ! -e "$1" ] || mv "$1" "$2"', "sh", MANIFEST_FILE, ASIDE)
         machine.run("pkill", "-9", "-x", "etcd", check=False)
         if unit := UNITS.get(self.kinds[machine.name]):
             machine.run("systemctl", "stop", unit)
