@@ -104,7 +104,7 @@ class Provider(ABC):
         return ()
 
     def boot_site(self, node: str) -> BootSite:
-        """Return a node's programs, to restore a snapshot beside its member. Raises ProviderError."""
+        """Return a node's binaries, to restore a snapshot beside its member. Raises ProviderError."""
         del node
         raise NotOffered("only hosts that are reached over SSH can run it instead")
 

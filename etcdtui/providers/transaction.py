@@ -41,5 +41,5 @@ def within(transaction: Transaction) -> Iterator[None]:
 
 
 def current_transaction() -> Transaction:
-    """Return that of the running step. Outside of one, each call gets an empty one."""
+    """Return the running step's transaction. Outside of a step, return a new, empty transaction."""
     return _current.get() or Transaction()

@@ -140,7 +140,7 @@ def _finished(result: Result, began: float, state: ClusterState) -> FinishedPlan
     finished = FinishedPlan(
         plan.id,
         plan.action,
-        # Such a title names keys, and accounts without access to etcd can read the history.
+        # The title of an edit names keys, and accounts without access to etcd can read the history.
         plan.action if plan.has(Trait.EDITS_KEYS) else sanitize(without_secrets(plan.title), 160),
         operator(),
         round(began, 3),

@@ -446,7 +446,7 @@ def run(args: argparse.Namespace) -> int:
     config = read_config(args)
     name = saved.cluster_name
     if not has_selector(args) and name != config.default and name in profile_names(config):
-        # The file must not choose the cluster, because --yes would then change one that nobody has named.
+        # The file must not choose the cluster, or --yes could change a cluster that was never named.
         command = Command("run", (args.file,)).shown(target_arguments(args, name))
         kind = PlanStale if config.default else UsageError
         raise kind(f"the plan is for cluster {name}, which the command must name", f"run {command}")

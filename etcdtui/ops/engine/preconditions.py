@@ -158,7 +158,7 @@ class Evaluation(NamedTuple):
     notes: tuple[Note, ...] = ()
     assurances: tuple[Assurance, ...] = ()
     may_have_read: bool = False
-    """Whether a precondition of certain steps was asked. Unlike those of all steps, it can take long."""
+    """Whether a precondition for specific steps was asked. Only these can take long to read."""
 
     @property
     def refusals(self) -> tuple[Refusal, ...]:
@@ -282,7 +282,7 @@ class RunningChecks:
         self._reviewed_at = reviewed_at
         self._passed_at: dict[Precondition, float | None] = dict.fromkeys(table, reviewed_at)
         self.surveys: Surveys = {}
-        """Those of the review, if this process has made it. Its steps compare their nodes with them."""
+        """The review's surveys, if this process has made it. Steps compare their nodes with them."""
         self.survey_again: Callable[[ClusterState], Surveys] = lambda _state: {}
         """Repeats the survey of the review."""
 

@@ -50,13 +50,13 @@ _STAGES = {"restore": "its restore failed", "etcd": "etcd exits on it", "read": 
 
 
 class BootSite(NamedTuple):
-    """A machine with the programs of one etcd version."""
+    """A machine with the binaries of one etcd version."""
 
     name: str
     version: str
     etcd: str
     tool: str
-    """The program that restores snapshots. etcdctl is next to it."""
+    """The binary that restores snapshots. etcdctl is next to it."""
     directory: str
     """The parent of the temporary directory."""
     run: Callable[[Sequence[str], Iterable[bytes], float], list[str]]

@@ -37,7 +37,7 @@ def survey(
     """Survey a host. None if it waits for its sudo password, with which a later read could see more.
 
     Args:
-        client_urls: those of all members, to recognize the dependents.
+        client_urls: the URLs of all members, to recognize the dependents.
         send: sends the first script, and may act on the host before it.
         expects_exit: whether that action ends etcd.
 

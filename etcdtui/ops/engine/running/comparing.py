@@ -14,7 +14,7 @@ from etcdtui.providers.transaction import BEFORE_START, Transaction, within
 
 
 class Comparisons:
-    """The latest survey of each node: that of the review, or the one that the node's last step returned."""
+    """The latest survey of each node, from the review or from the node's last step."""
 
     def __init__(self, run: Run, reviewed: Surveys) -> None:
         self._run = run
