@@ -1,18 +1,17 @@
 """Runs several changes of a host in one script, each only if the one before it has succeeded."""
 
-import re
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
 from etcdtui.errors import EtcdtuiError, NodeError
 from etcdtui.providers.script import Script, script, script_file
+from etcdtui.providers.ssh.connection.commands.launcher import escaped
 from etcdtui.providers.ssh.connection.commands.result import CommandResult
 from etcdtui.providers.ssh.connection.commands.shell import HostCommand, checked, watching_output
 
 _CHAIN = Script(script_file(__name__, "chain.sh"))
 _DONE = b"done\n"
-_SPECIAL = re.compile(rb"[^ -~]|\\")
 
 
 class Link(NamedTuple):
@@ -43,7 +42,7 @@ class Chain:
         for command in commands:
             words += (str(len(command.argv)), "1" if command.stdin else "", *command.argv)
         # Every account can read arguments, so the inputs stay on stdin.
-        inputs = b"".join(_one_line(command.stdin) for command in commands if command.stdin)
+        inputs = b"".join(escaped(command.stdin) + b"\n" for command in commands if command.stdin)
         timeout += sum(command.timeout for command in commands)
 
         whole = replace(commands[0], argv=script(_CHAIN, *words, "0", *then), stdin=inputs + stdin)
@@ -62,7 +61,3 @@ class Chain:
     def _note_output(self, first: bytes) -> None:
         if first.startswith(_DONE):
             self._on_done()
-
-
-def _one_line(text: bytes) -> bytes:
-    return _SPECIAL.sub(lambda found: b"\\0%03o" % found[0][0], text) + b"\n"

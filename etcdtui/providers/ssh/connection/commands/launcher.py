@@ -41,14 +41,16 @@ SESSION_ATTEMPTS = 20
 """Dropbear closes a session that has no command yet whenever another command exits."""
 
 
+def escaped(data: bytes) -> bytes:
+    """Return printable text, from which ``printf %b`` makes the data again."""
+    return _SPECIAL.sub(lambda found: b"\\0%03o" % found[0][0], data)
+
+
 def command_line(argv: Sequence[str]) -> str:
     """Return the line for the login shell that runs a command."""
     program = f"set -- {shlex.join(argv)}; {_START}"
     code = program.encode("utf-8", "surrogateescape")
-    words = (
-        _SPECIAL.sub(lambda found: b"\\0%03o" % found[0][0], code[at : at + _WORD]).decode()
-        for at in range(0, len(code), _WORD)
-    )
+    words = (escaped(code[at : at + _WORD]).decode() for at in range(0, len(code), _WORD))
     return f"exec sh -c '{_DECODE}' sh " + " ".join(f"'{word}'" for word in words)
 
 
