@@ -6,6 +6,7 @@ import subprocess
 import time
 from dataclasses import replace
 from types import SimpleNamespace
+from unittest.mock import Mock
 
 import pytest
 
@@ -15,6 +16,8 @@ from etcdtui.ops.arguments.keys import PutKey
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Step
 from etcdtui.providers.local.history import LocalHistory
 from etcdtui.providers.script import script
+from etcdtui.providers.ssh.connection.commands.result import CommandResult
+from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.providers.ssh.host.data import history
 from etcdtui.runtime import team_history
 from etcdtui.runtime.monitoring.audited_work import team_work
@@ -33,7 +36,7 @@ STOP = FinishedPlan("p1", "stop-node", "stop n2", "bob@jump", 100, 102, "done", 
 class Unreachable:
     name = "n9"
 
-    def read(self, _):
+    def read(self, _, **_options):
         raise NodeError("n9: not connected")
 
     append = read
@@ -111,6 +114,40 @@ def test_timeline_gets_each_recent_plan_of_another_account_once(tmp_path, monkey
         f"{verb} n2, run by bob@jump: done" for verb in ("stop", "start")
     ]
     assert events[1].wall_time <= time.time()
+
+
+def host_with(plan, *, is_readable):
+    """Return a host whose etcd belongs to another account."""
+    found = CommandResult(0, f"{plan.line()}\n".encode(), "")
+    host = Mock(etcd=SimpleNamespace(data_dir="/var/lib/etcd/n1", container=None))
+    host.connection.status = Status.UP
+    host.files.need_root = True
+    host.shell = Mock(spec=["run", "run_privileged"])
+    host.shell.run.return_value = found if is_readable else CommandResult(1, b"", "Permission denied")
+    host.shell.run_privileged.return_value = found
+    return host
+
+
+@pytest.mark.parametrize(("is_readable", "sudos"), [(True, 0), (False, 1)])
+def test_watching_uses_sudo_at_most_once(monkeypatch, is_readable, sudos):
+    monkeypatch.setattr(team_history, "_FIRST_READ_DELAY", 0)
+    monkeypatch.setattr(team_history, "_READ_INTERVAL", 0.01)
+    host = host_with(replace(STOP, ended=time.time()), is_readable=is_readable)
+    team, events = team_of(history.HostHistory(host))
+    with Tasks("test") as tasks:
+        team.watch(tasks)
+        wait_until(lambda: host.shell.run.call_count > 3, "the history is read several times")
+    assert host.shell.run_privileged.call_count == sudos
+    assert [event.text for event in events] == [STOP.sentence()]
+
+
+@pytest.mark.parametrize(("is_readable", "sudos"), [(True, 0), (False, 2)])
+def test_requested_read_uses_sudo_where_it_is_needed(is_readable, sudos):
+    host = host_with(STOP, is_readable=is_readable)
+    team, _ = team_of(history.HostHistory(host))
+    assert team.read() == ((STOP,), (), False)
+    assert team.of_colleagues() == [STOP]
+    assert host.shell.run_privileged.call_count == sudos
 
 
 def test_bootstrap_from_a_fast_clock_does_not_begin_the_timeline():
