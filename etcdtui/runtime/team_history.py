@@ -1,5 +1,6 @@
 """Writes and reads the team's history on the nodes; see `etcdtui.model.timeline.team`."""
 
+import re
 import time
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import Future, wait
@@ -9,14 +10,14 @@ from typing import NamedTuple
 
 from etcdtui.model.clues.changes import RECENT_PERIOD
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.redaction import without_secrets
+from etcdtui.model.redaction import MASK, without_secrets
 from etcdtui.model.state.events import UNSHARED, Event, Severity
 from etcdtui.model.text import plural, sanitize
 from etcdtui.model.timeline.team import MAX_BYTES, MAX_LINE_BYTES, MAX_PLANS, FinishedPlan, merge
 from etcdtui.model.unknown import Unknown, attempt, split
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.engine.executors import only_reads
-from etcdtui.ops.engine.plan import Outcome, Result
+from etcdtui.ops.engine.plan import Outcome, Plan, Result
 from etcdtui.ops.engine.records.audit import who
 from etcdtui.providers.base import Provider
 from etcdtui.providers.parts.history import HistoryFile
@@ -28,6 +29,8 @@ _FIRST_READ_DELAY = 3.0
 """Seconds in which a new console has the connections to itself."""
 _READ_INTERVAL = 60.0
 _CLOSE_TIMEOUT = 15.0
+_VALUE = re.compile(r"=\S*[^\s,]")
+"""As in ``set NAME=VALUE, NAME=VALUE``. The value of a setting has no spaces."""
 
 
 class TeamPlans(NamedTuple):
@@ -143,8 +146,7 @@ def _finished(result: Result, began: float, state: ClusterState) -> FinishedPlan
     finished = FinishedPlan(
         plan.id,
         plan.action,
-        # The title of an edit names keys, and accounts without access to etcd can read the history.
-        plan.action if plan.has(Trait.EDITS_KEYS) else sanitize(without_secrets(plan.title), 160),
+        _public_title(plan),
         operator(),
         round(began, 3),
         round(max(began, time.time()), 3),
@@ -158,6 +160,13 @@ def _finished(result: Result, began: float, state: ClusterState) -> FinishedPlan
         result.rollback.value if result.rollback else "",
     )
     return finished if len(finished.line()) <= MAX_LINE_BYTES else replace(finished, title=plan.action)
+
+
+def _public_title(plan: Plan) -> str:
+    """Leave out keys and the values of settings, because any account on a host may read the history."""
+    if plan.has(Trait.EDITS_KEYS):
+        return plan.action
+    return sanitize(_VALUE.sub(f"={MASK}", without_secrets(plan.title)), 160)
 
 
 def _event(plan: FinishedPlan) -> Event:

@@ -13,6 +13,7 @@ import pytest
 from etcdtui.errors import NodeError
 from etcdtui.model.timeline.team import LINE_START, MAX_BYTES, MAX_LINES, FinishedPlan, merge
 from etcdtui.ops.arguments.keys import PutKey
+from etcdtui.ops.arguments.recovery import EndOperation
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Step
 from etcdtui.providers.local.history import LocalHistory
 from etcdtui.providers.script import script
@@ -88,6 +89,26 @@ def test_failed_plan_is_shared_without_its_keys_and_a_new_node_catches_up(tmp_pa
     plans = team_of(new)[0].read().plans
     assert [(plan.title, plan.outcome) for plan in plans] == [("stop n2", "done"), ("key-put", "failed")]
     assert not events
+
+
+@pytest.mark.parametrize(
+    ("title", "shared"),
+    [
+        ("set cors=https://a,https://b, max-wals=7", "set cors=***, max-wals=***"),
+        ("undo: set auth-token=jwt,priv-key=/etc/jwt.key", "undo: set auth-token=***"),
+        (
+            "change the peer URLs of n2 to http://a:b@n2:2380",
+            "change the peer URLs of n2 to http://***@n2:2380",
+        ),
+        ("restart n1, n2, one at a time", "restart n1, n2, one at a time"),
+    ],
+)
+def test_shared_title_has_names_but_no_values(tmp_path, title, shared):
+    step = Step.of(EndOperation("o1"), "a step", "its command")
+    team, _ = team_of(LocalHistory(tmp_path))
+    team.record(Result(Plan("p2", "any", title, "demo", 1, (step,)), Outcome.DONE, "", 1), 100, healthy())
+    team.close()
+    assert [plan.title for plan in team.read().plans] == [shared]
 
 
 def test_line_that_no_node_takes_is_only_a_warning():
