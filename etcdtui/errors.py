@@ -254,7 +254,7 @@ class PlanStale(EtcdtuiError):
 
 
 class FactsChanged(EtcdtuiError):
-    """A node has changed since its checks. The step has changed nothing, so the runner checks it again."""
+    """A node has changed since its checks, so an operation was not run. The runner checks its step again."""
 
     exit_code = exit_codes.REFUSED
 

@@ -24,7 +24,7 @@ from etcdtui.model.notes import StepResult, Topic, effect, task
 from etcdtui.ops.arguments.access import DisableAuth, EnableAuth
 from etcdtui.ops.arguments.base import UnknownStep
 from etcdtui.ops.arguments.cluster import RepeatClosingCheck
-from etcdtui.ops.arguments.nodes import NodeRunState, StopNode
+from etcdtui.ops.arguments.nodes import NodeRunState, StopAll, StopNode
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.answers import Refusal
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Step
@@ -32,7 +32,7 @@ from etcdtui.ops.engine.preconditions import Facts, Precondition, Repeat, Runnin
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.records.store import PlanStore, StepStatus
 from etcdtui.ops.engine.runner import Runner, one_plan_per_cluster
-from etcdtui.ops.engine.running import verification
+from etcdtui.ops.engine.running import execution, verification
 from etcdtui.ops.engine.running.progress import Progress, StepPhase
 from etcdtui.ops.engine.safety import runner_checks
 from etcdtui.ops.engine.verifications import VERIFICATIONS, CheckResult
@@ -284,6 +284,66 @@ def test_step_that_finds_its_node_changed_is_checked_again(cluster, changes, is_
 
     result = run_with_check(cluster, plan, check, is_slow=lambda _: True)
     assert (result.outcome, len(calls), cluster.sent) == (outcome, asked, [STOP] if outcome is DONE else [])
+
+
+@pytest.mark.parametrize(
+    ("changes", "is_harmful", "outcome"),
+    [(1, False, DONE), (1, True, FAILED), (4, False, FAILED)],
+    ids=["harmless change", "harmful change", "endless changes"],
+)
+def test_half_done_first_step_is_never_refused(cluster, tmp_path, changes, is_harmful, outcome):
+    store = PlanStore(tmp_path / "plans")
+    plan = replace(planned(cluster), steps=(Step.of(StopAll(), "stop all", "stop all"),))
+    cluster.fail("node.stop", FactsChanged("n3 has changed"), times=changes)
+
+    def stop_all(_args, _context):
+        cluster.crash(2, RunState.STOPPED)
+        return cluster.stop_node("n3", 1)
+
+    def check(_facts):
+        return [Refusal("its data is gone")] if is_harmful and cluster.count("node.stop") else []
+
+    table = [Precondition("test", (StopAll,), check, Repeat.BEFORE_STEP)]
+    checks = RunningChecks(table, lambda now, state: facts_of(now, Request(state, cluster)), None)
+    result = Runner(cluster, checks, store=store, executors={StopAll.verb: stop_all}).run(plan)
+
+    assert result.outcome is outcome
+    is_kept = store.get(plan.id) is not None
+    assert is_kept == ("may have done a part of the step" in result.message) == (outcome is FAILED)
+
+
+@pytest.mark.parametrize(("changes", "outcome"), [(1, DONE), (4, FAILED)])
+def test_resumed_plan_is_kept_if_its_first_node_keeps_changing(cluster, tmp_path, changes, outcome):
+    store, plan = PlanStore(tmp_path / "plans"), planned(cluster)
+    cluster.fail("node.start", NodeError("no route"))
+    assert run(plan, cluster, store=store).outcome is FAILED
+
+    rest = replace(plan, id="p2", origin="p1", steps=plan.steps[1:])
+    cluster.fail("node.start", FactsChanged("n2 has changed"), times=changes)
+    assert run(rest, cluster, store=store).outcome is outcome
+    assert [entry.id for entry in store.entries()] == (["p2"] if outcome is FAILED else [])
+
+
+@pytest.mark.parametrize(("others", "outcome"), [([], REFUSED), ([1], FAILED)], ids=["alone", "together"])
+def test_first_stop_is_refused_only_if_no_other_ran_beside_it(
+    cluster, tmp_path, monkeypatch, others, outcome
+):
+    monkeypatch.setattr(execution, "companions", lambda *_: others)
+    monkeypatch.setattr(execution, "has_hosts", lambda _: True)
+    store = PlanStore(tmp_path / "plans")
+    stops = tuple(Step.of(StopNode(name, 1), f"stop {name}", "") for name in ("n2", "n3"))
+    plan = replace(planned(cluster), steps=stops)
+
+    def stop(args, _context):
+        if args.node == "n2":
+            raise FactsChanged("n2 has changed")
+        return cluster.stop_node(args.node, 1)
+
+    checks = RunningChecks([], lambda now, state: facts_of(now, Request(state, cluster)), None)
+    result = Runner(cluster, checks, store=store, executors={StopNode.verb: stop}).run(plan)
+
+    assert (result.outcome, cluster.sent) == (outcome, ["stop n3"] if others else [])
+    assert (store.get(plan.id) is not None) == bool(others)
 
 
 @pytest.mark.parametrize(("run_state", "polls"), [(RunState.STOPPED, 2), (RunState.FAILED, 3)])

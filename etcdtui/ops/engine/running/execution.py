@@ -37,7 +37,7 @@ from etcdtui.ops.engine.plan import (
 )
 from etcdtui.ops.engine.records.audit import Phase
 from etcdtui.ops.engine.running.comparing import Comparisons
-from etcdtui.ops.engine.running.gate import Gate
+from etcdtui.ops.engine.running.gate import ONLY_PROCESSES, Gate
 from etcdtui.ops.engine.running.progress import StepPhase
 from etcdtui.ops.engine.running.run import PlanStopped, Run
 from etcdtui.ops.engine.safety.starts import require_reviewed_start
@@ -146,22 +146,49 @@ class Execution:
         return attempt()
 
     def _run_on_checked_facts(self, step: Step, attempt: Callable[[], StepResult]) -> StepResult:
-        """Run the current step. If it finds its node changed, it has done nothing, and is checked again."""
+        """Run the current step. If it finds its node changed, it is checked again and repeated."""
+        try:
+            return attempt()
+        except FactsChanged as error:
+            change = error
+
+        try:
+            return self._check_and_repeat(step, change)
+        except (PlanStopped, PlanStale, FactsChanged) as refusal:
+            if not (remark := self._earlier_work(step)):
+                raise
+            # A refusal of the first step would claim that nothing was changed, and drop the stored plan.
+            end = refusal if isinstance(refusal, PlanStopped) else self._stopped_by(refusal, step)
+            cause = f"{end.cause}; {remark}"
+            raise PlanStopped(Outcome.FAILED, cause, final=refusal.final, described=end.described) from None
+
+    def _earlier_work(self, step: Step) -> str:
+        """Describe what may have happened before a step raised FactsChanged, apart from earlier steps."""
+        if not isinstance(step.args, ONLY_PROCESSES):
+            return "the first attempt may have done a part of the step"
+        if self._run.index:
+            return ""
+        if self._ahead:
+            return "the same step has already run on other nodes"
+        if self._run.plan.origin:
+            return "the interrupted plan is still unfinished"
+        return ""
+
+    def _check_and_repeat(self, step: Step, change: FactsChanged) -> StepResult:
         run = self._run
         for _ in range(MAX_RECHECKS):
-            try:
-                return attempt()
-            except FactsChanged as change:
-                text = f"{sanitize(change.message)}, so its checks are repeated"
-
+            text = f"{sanitize(change.message)}, so its checks are repeated"
             run.report(StepPhase.GUARD, text, is_notice=True)
             self._comparisons.renew(step)
             self._gate.preconditions.forget()
             self._gate.require(step, can_cancel=False)
             run.log.write(Phase.BEGIN, run.index, result=text, before=run.state, commands=step.commands)
             run.report(StepPhase.RUN, step.call, is_routine=True)
-            attempt = partial(self._run_executor, run.index)
-        return attempt()
+            try:
+                return self._run_executor(run.index)
+            except FactsChanged as error:
+                change = error
+        raise change
 
     def _finish_interrupted(self, step: Step) -> StepResult:
         """Repeat a step unless it has taken effect. As in a resume, its executor checks before it acts."""

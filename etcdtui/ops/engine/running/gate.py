@@ -39,7 +39,7 @@ GUARD_WAIT_MIDWAY = 30.0
 """Like `GUARD_WAIT`, for later steps. It is longer because a slow plan is better than a half-done one."""
 
 CheckData = Callable[[ClusterState], ClusterState]
-_ONLY_PROCESSES = (StartNode, StopNode, RestartNode, KillNode)
+ONLY_PROCESSES = (StartNode, StopNode, RestartNode, KillNode)
 
 
 class Gate:
@@ -124,7 +124,7 @@ class Gate:
         """Return whether the `outline` of a poll has all that the plan's checks of the nodes rely on."""
         plan = self._run.plan
         is_plain = self._check_data is None and not plan.mode.continues
-        return is_plain and all(isinstance(step.args, _ONLY_PROCESSES) for step in plan.steps)
+        return is_plain and all(isinstance(step.args, ONLY_PROCESSES) for step in plan.steps)
 
     def _require_own_cluster(self, step: Step) -> None:
         """Stop the plan if one of the `RUNNER_CHECKS` refuses."""
