@@ -173,6 +173,7 @@ def _lossless(away: Sequence[Missing], needed: int) -> Iterator[str]:
     """Yield the easiest repairs that bring enough members back."""
     repairs = []
     machines: list[str] = []
+    is_data_unknown = False
     for absence, template in _REPAIRS.items():
         rows = _rows(away, absence)
         if not rows or needed <= 0:
@@ -186,10 +187,14 @@ def _lossless(away: Sequence[Missing], needed: int) -> Iterator[str]:
 
         repairs.append(template.format(_some_of(subjects, needed)))
         needed -= len(rows)
+        is_data_unknown |= absence in (Absence.SILENT, Absence.UNREAD)
 
     # Only the review of a start compares a remembered command with its host.
     is_sure = all(row.node is None or row.node.remembered_at is None for row in _rows(away, Absence.STOPPED))
     yield " and ".join(repairs) + (", and nothing is lost" if is_sure else "")
+    if is_data_unknown:
+        # Without its data, etcd panics or forms a new cluster.
+        yield "do not start a member that has lost its data"
 
     if machines and all(is_plain_word(machine) for machine in machines):
         kubectl = next(row.node.kubectl for row in _rows(away, Absence.UNREACHABLE) if row.node)

@@ -254,8 +254,8 @@ def _not_responding(state: ClusterState, row: EndpointRow) -> Finding:
         return problem(
             severity, Code.MEMBER_UNREACHABLE, f"{name} is unreachable from here: {reason}", row=row,
             note=_LISTED_BY_PEERS,
-            manual="start or resume its etcd; if it runs, repair the route or the firewall to "
-            f"{sanitize(row.endpoint, 120)}",
+            manual="resume its etcd, or start it only if it still has its data; "
+            f"if it runs, repair the route or the firewall to {sanitize(row.endpoint, 120)}",
         )  # fmt: skip
     detail = sanitize(node.detail, 200) if node and node.detail != node.run_state else ""
     causes = {

@@ -48,7 +48,8 @@ _BY_STEP: dict[Step, tuple[Code, ...]] = {
     "bring back the machines or the network of the missing members; start none that has lost its data":
         (Code.MEMBER_WAITING, Code.MEMBER_NEVER_STARTED, Code.MEMBER_WITHOUT_NODE,
          Code.QUORUM_LOST, Code.LEADER_UNKNOWN, Code.POD_NODE_LOST, Code.POD_STOPPED),
-    "start its etcd, or repair the route, the login or the TLS settings; if it is slow, raise --timeout":
+    "repair the route, the login or the TLS settings; if it is slow, raise --timeout; "
+    "start its etcd only if it still has its data":
         (Code.MEMBER_DOWN,),
     "bring back any missing voter; a cluster needs three voters to survive the loss of one":
         (Code.NO_FAILURE_TOLERANCE,),

@@ -8,7 +8,7 @@ from etcdtui.cli.output.diagnosis import objects_of, print_diagnosis, summarize
 from etcdtui.cli.output.diagnosis_page import diagnosis_page
 from etcdtui.model.clues.ranking import clues_of
 from etcdtui.model.cluster import RunState
-from etcdtui.model.findings import findings
+from etcdtui.model.findings import availability, findings
 from etcdtui.model.findings.base import not_checked, problem, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.notes import NOTES
@@ -18,6 +18,7 @@ from etcdtui.model.observed.evidence import LogGroup, LogTopic, NodeEvidence, Pr
 from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.model.observed.network import Layer
 from etcdtui.model.state.events import Severity
+from etcdtui.model.verdict import judge
 from etcdtui.model.views.diagnosis import overview_of
 from etcdtui.ui.rendering.finding_lines import finding_lines
 from etcdtui.ui.rendering.health_report import report_items
@@ -84,6 +85,23 @@ def test_dead_learner_does_not_explain_the_failure_tolerance():
 def test_safe_remedy_comes_before_the_removal(state, safe):
     manual = manual_of(overview_of(findings(state)).causes[0].first)
     assert manual.startswith(safe) and "remove" in manual
+
+
+@pytest.mark.parametrize(
+    ("nodes", "is_warned"),
+    [([], True), ([node(1), node(2, RunState.STOPPED), node(3, RunState.STOPPED)], False)],
+    ids=["plain endpoints", "etcdtui starts them"],
+)
+def test_outage_warns_of_a_start_without_data_unless_the_start_checks_it(nodes, is_warned):
+    step = judge(snapshot([up(1), down(), down()], nodes=nodes)).next_step
+    assert step.lossless[0].startswith("start ")
+    assert ("do not start a member that has lost its data" in step.lossless) == is_warned
+
+
+def test_member_that_its_peers_list_is_started_only_with_its_data(monkeypatch):
+    monkeypatch.setattr(availability, "peers_see", lambda *_: True)
+    (finding,) = availability.members(ENDPOINTS)
+    assert "start it only if it still has its data" in manual_of(finding)
 
 
 @pytest.mark.parametrize(("state", "is_folded"), [(OFF, True), (ENDPOINTS, False)])

@@ -3,7 +3,7 @@ expected:
   first: warning member-down likely
   members:
   - n1
-  manual: start its etcd, or repair the route, the login or the TLS settings; if it is slow, raise --timeout
+  manual: repair the route, the login or the TLS settings; if it is slow, raise --timeout; start its etcd only if it still has its data
   others:
   - no-failure-tolerance
   - frequent-logins

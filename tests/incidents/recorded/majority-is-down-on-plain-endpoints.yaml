@@ -1,7 +1,7 @@
 about: two of three members are down, without access to the nodes
 expected:
   first: critical quorum-lost confirmed
-  manual: start or repair n2 or n3, and nothing is lost; if n2, n3 are gone for good, stop all members, back up the data directory of the member with the highest raft index, and start it once with --force-new-cluster
+  manual: start or repair n2 or n3, and nothing is lost; do not start a member that has lost its data; if n2, n3 are gone for good, stop all members, back up the data directory of the member with the highest raft index, and start it once with --force-new-cluster
   others:
   - member-down
   - member-down
