@@ -7,6 +7,7 @@ from typing import Any
 import yaml
 
 from etcdtui.config.yaml_tree import Tree, did_you_mean
+from etcdtui.errors import UsageError
 from etcdtui.model.bootstrap import plan as bootstrap
 from etcdtui.model.bootstrap.fields import About, SettingKind, filled, settings_of
 from etcdtui.model.bootstrap.plan import (
@@ -19,6 +20,7 @@ from etcdtui.model.bootstrap.plan import (
     Tls,
     bare_host,
 )
+from etcdtui.model.settings.values import file_value
 
 
 def keys_of(plan: Any, place: str = "") -> tuple[str, ...]:
@@ -136,7 +138,7 @@ def _release(tree: Tree, release: ReleasePlan) -> ReleasePlan:
 
 
 def _settings(tree: Tree) -> dict[str, Setting]:
-    """Parse the additional etcd settings. Only scalar values are allowed."""
+    """Parse the additional etcd settings into the types that etcd reads. Only scalar values are allowed."""
     section = tree.child("settings")
     if section is None:
         return {}
@@ -147,7 +149,10 @@ def _settings(tree: Tree) -> dict[str, Setting]:
         value = yaml.safe_load(yaml.serialize(node))
         if not isinstance(value, Setting):
             section.fail("expected text, an integer, true or false", node, name, got=True)
-        out[name] = value
+        try:
+            out[name] = file_value(name, value)
+        except UsageError as error:
+            section.fail(error.hint, node, name)
     return out
 
 

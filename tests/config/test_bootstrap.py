@@ -48,6 +48,31 @@ def test_members_default_to_the_hosts_unless_listed(tmp_path: Path) -> None:
     assert plan.settings == {"a": 1, "b": True, "c": "1h"}
 
 
+@pytest.mark.parametrize("profile", [SSH, KUBE], ids=["ssh", "kube"])
+@pytest.mark.parametrize(
+    ("name", "written", "expected"),
+    [
+        ("quota-backend-bytes", '"8000000000"', 8_000_000_000),
+        ("quota-backend-bytes", "8000000000", 8_000_000_000),
+        ("quota-backend-bytes", "'-1'", -1),
+        ("quota-backend-bytes", "8GiB", 8 << 30),
+        ("election-timeout", '" 2000"', 2000),
+        ("grpc-keepalive-interval", "5s", 5 * 10**9),
+        ("grpc-keepalive-interval", "5000000000", 5 * 10**9),
+        ("pre-vote", '"True"', True),
+        ("pre-vote", "'no'", False),
+        ("pre-vote", "false", False),
+        ("socket-reuse-port", '"true"', True),
+        ("auto-compaction-retention", '"0"', "0"),
+        ("auto-compaction-retention", "12", "12"),
+        ("unknown", '"12"', "12"),
+    ],
+)
+def test_setting_gets_the_type_that_etcd_reads(tmp_path, profile, name, written, expected):
+    plan = load(write(tmp_path, profile % f"settings: {{{name}: {written}}}")).profiles["p"].bootstrap
+    assert repr(plan.settings[name]) == repr(expected)
+
+
 def test_statefulset_settings_are_parsed(tmp_path: Path) -> None:
     text = "members: 5, image: 'e:v3.4.29', storage: none, pod_anti_affinity: required, run_as_user: 0"
     profile = load(write(tmp_path, KUBE % text)).profiles["p"]
@@ -92,6 +117,8 @@ def test_statefulset_settings_are_parsed(tmp_path: Path) -> None:
             SSH % "settings: {a: [1]}",
             "settings.a: expected text, a number, true or false, got a list",
         ),
+        (SSH % "settings: {snapshot-count: many}", "settings.snapshot-count: expected a whole number"),
+        (SSH % "settings: {pre-vote: maybe}", "settings.pre-vote: expected true or false"),
         (SSH % "settings: {name: a}", "settings.name: set by the member table; remove it here"),
         (
             KUBE % "secrets: [a]",

@@ -71,6 +71,7 @@ _PROTECTED = {
 }  # fmt: skip
 _SIZE = re.compile(r"(\d{1,19}(?:\.\d+)?)(?:([kmgt])(i?))?b?", re.IGNORECASE | re.ASCII)
 _BOOLEANS = {"true": "true", "1": "true", "t": "true", "false": "false", "0": "false", "f": "false"}
+_YAML_BOOLEANS = {"yes": "true", "on": "true", "no": "false", "off": "false"}
 _EXAMPLES = {
     "size": "a size such as 8GiB, 500MB or 1048576", "milliseconds": "milliseconds, such as 1000 or 1s",
     "number": "a whole number", "duration": "a duration such as 500ms, 10m or 2h", "boolean": "true or false",
@@ -199,6 +200,23 @@ def file_values(changes: Changes, present: Container[str]) -> dict[str, object]:
         # Unlike the flag, the file has no default mode in older versions, and etcd exits without one.
         values[MODE] = "periodic"
     return values
+
+
+def file_value(name: str, value: str | int) -> str | int:
+    """Return a scalar with the type that a configuration file needs, quoted or not. Raises UsageError."""
+    kind = TYPES.get(name)
+    text = str(value).strip()
+    if kind in ("size", "number", "milliseconds", "duration"):
+        if re.fullmatch(r"[-+]?[0-9]{1,19}", text):
+            return int(text)
+        parsed = parse_value(name, text)
+        return (go_nanoseconds(parsed) or 0) if kind == "duration" else int(parsed)
+    if kind == "boolean":
+        return parse_value(name, _YAML_BOOLEANS.get(text.lower(), text)) == "true"
+    if kind is None and text.lower() in ("true", "false"):
+        # No setting of etcd takes these words as text.
+        return text.lower() == "true"
+    return text if kind == "text" else value
 
 
 def with_changes(settings: MemberSettings, changes: Changes) -> MemberSettings:
