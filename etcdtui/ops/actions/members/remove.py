@@ -251,6 +251,8 @@ def _plan_move(request: Request) -> Plan:
     name = sanitize(row.name)
     options = ReplaceOptions.of(request)
     learner = members_steps.learners(state)
+    # If another tool runs the member, its refusal comes before any complaint about the new host.
+    retirement = members_steps.retirement_steps(provider, row, member)
 
     new_node = _joined_successor(request)
     joins = []
@@ -269,7 +271,7 @@ def _plan_move(request: Request) -> Plan:
         steps = [*removal, *joins]
         order = _replacement_sentence(state, row, member)
     # The old host comes last, so that a broken disk there cannot keep the new member from joining.
-    steps += members_steps.retirement_steps(provider, row, member)
+    steps += retirement
     steps += drop_host_steps(provider, row.node.name) if row.node else ()
 
     old_urls = sanitize(", ".join(member.client_urls)) or name

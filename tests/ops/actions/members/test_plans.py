@@ -7,7 +7,7 @@ from typing import Any, cast
 
 import pytest
 
-from etcdtui.errors import GuardRefused, NodeError, UsageError
+from etcdtui.errors import GuardRefused, ManagedElsewhere, NodeError, UsageError
 from etcdtui.model.cluster import ClusterState, Member, RunState
 from etcdtui.model.state.membership import initial_cluster, joining_flags
 from etcdtui.ops.actions.members import steps
@@ -398,6 +398,19 @@ def test_dead_member_is_removed_before_its_successor_joins() -> None:
 
     in_place = make("replace-member", world(3, 1, leader=2), "n1", Hosts(), node="n1")
     assert in_place.title == "replace n1"
+
+
+@pytest.mark.parametrize("state", [world(3), world(3, 3)], ids=["healthy", "stopped"])
+def test_member_in_a_container_is_refused_before_the_new_host_is_asked(state: ClusterState) -> None:
+    class Containers(Hosts):
+        def plan_decommission(self, node):
+            raise ManagedElsewhere(f"{node}: its etcd is run by docker container", "", {}, False)
+
+        def take_hosts(self, texts, peer_urls=()):
+            raise NodeError("n51 has no etcd")
+
+    with pytest.raises(ManagedElsewhere, match="n3: its etcd is run by"):
+        make("replace-member", state, "n3", Containers(), node="n51")
 
 
 def test_move_that_is_planned_again_adds_no_second_member() -> None:

@@ -9,7 +9,7 @@ from functools import partial
 from urllib.parse import urlsplit
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import EtcdtuiError, NodeError, ProviderError
+from etcdtui.errors import EtcdtuiError, ManagedElsewhere, NodeError, ProviderError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.notes import StepResult
 from etcdtui.model.settings.tls import FILE_KINDS
@@ -23,6 +23,7 @@ from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.commands.shell import SAFELY, shown
 from etcdtui.providers.ssh.host.data.history import HostHistory
 from etcdtui.providers.ssh.host.detect.detection import DetectedService
+from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.files import stamp
 from etcdtui.providers.ssh.host.host import RETIRED
@@ -65,7 +66,7 @@ from etcdtui.providers.ssh.host.settings.addresses import (
 from etcdtui.providers.ssh.host.settings.changes import change_settings
 from etcdtui.providers.ssh.host.settings.source import ADMIN_UNIT_DIR, SettingsSource
 from etcdtui.providers.ssh.host.settings.sources import owner, read
-from etcdtui.suggestions import Option
+from etcdtui.suggestions import Command, Option
 
 
 class Provisioning:
@@ -101,11 +102,14 @@ class Provisioning:
         )
 
     def sibling(self, other: EtcdHost) -> EtcdHost:
-        """Return a host to use as the template for `other`. Raises ProviderError if there is none."""
-        for host in self.siblings(other):
-            if host.etcd.is_pod and not _runs_pods(other, host.etcd.manifest):
-                continue
-            if host.etcd.is_known and host.etcd.client_urls:
+        """Return a host to use as the template for `other`. Raises ManagedElsewhere or ProviderError."""
+        known = [host for host in self.siblings(other) if host.etcd.is_known and host.etcd.client_urls]
+        templates = [host for host in known if _can_be_copied(host.etcd)]
+        if known and not templates:
+            raise _managed_elsewhere(other, known[0])
+
+        for host in templates:
+            if not host.etcd.is_pod or _runs_pods(other, host.etcd.manifest):
                 return host
         raise ProviderError(f"{self._name}: no member's host can serve as a template for {other.name}")
 
@@ -191,6 +195,8 @@ class Provisioning:
             if manager_type(pattern.manager).keeps_command:
                 command_like(pattern, changes, host.name)
                 config_like(pattern, changes, host.name)
+            else:
+                files_like(pattern, changes, {}, host.name)
             settings = {**pattern.settings, **changes}
             program = program_of(pattern)
             _require_program(host, program, _account(host, sibling, pattern))
@@ -301,6 +307,23 @@ class Provisioning:
         if not (changes.get("data-dir") or pattern.settings.get("data-dir", "")).startswith("/"):
             raise NodeError(f"{sibling.name}: the full path of its data directory is unknown")
         return pattern, changes, name
+
+
+def _can_be_copied(etcd: DetectedService) -> bool:
+    """Return whether etcdtui can write what starts such an etcd: a unit, a command or a static pod."""
+    return etcd.supervisor is None and (etcd.is_plain or etcd.is_pod)
+
+
+def _managed_elsewhere(host: EtcdHost, sibling: EtcdHost) -> ManagedElsewhere:
+    why, _ = sibling.etcd.refusal(HostAction.CONFIGURE)
+    message = f"{host.name} cannot be set up like {sibling.name}: {sanitize(why)}"
+    row = sibling.etcd.supervisor
+    if row is not None and row.is_distribution:
+        return ManagedElsewhere(message, row.procedures["add-member"], {}, is_distribution=True)
+
+    add = Command("add-member").with_option("peer_urls", "URL")
+    hint = f"run {add}, and start etcd on {host.name} yourself with the flags that it shows"
+    return ManagedElsewhere(message, hint, {}, is_distribution=False)
 
 
 def _full_paths(settings: Mapping[str, str], cwd: str) -> dict[str, str]:

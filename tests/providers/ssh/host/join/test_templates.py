@@ -1,0 +1,94 @@
+"""The member whose setup a new host gets. The hosts are mocks, so this proves nothing about SSH or etcd."""
+
+from dataclasses import replace
+from unittest import mock
+
+import pytest
+
+from etcdtui.errors import ManagedElsewhere, NodeError
+from etcdtui.model.cluster import RunState
+from etcdtui.providers.parts.nodes import NewNode
+from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
+from etcdtui.providers.ssh.host.detect.supervision import supervisor_named, supervisor_of_tool
+from etcdtui.providers.ssh.host.join import provisioning
+from etcdtui.providers.ssh.host.settings.source import SettingsSource
+
+SETTINGS = {
+    "data-dir": "/var/lib/etcd",
+    "initial-advertise-peer-urls": "http://10.0.0.1:2380",
+    "advertise-client-urls": "http://10.0.0.1:2379",
+}
+NODE = NewNode("n4", "http://10.0.0.4:2380", "http://10.0.0.4:2379")
+UNIT = DetectedService(ServiceManager.SYSTEMD, unit="etcd.service", settings=SETTINGS)
+DOCKER = DetectedService(
+    ServiceManager.SUPERVISED, settings=SETTINGS, supervisor=supervisor_of_tool("docker"), contained=True
+)
+POD = DetectedService(
+    ServiceManager.STATIC_POD,
+    manifest="/etc/kubernetes/manifests/etcd.yaml",
+    settings=SETTINGS,
+    contained=True,
+)
+
+
+@pytest.fixture
+def spare(monkeypatch):
+    """A host without etcd, which has a directory for manifests and has never been a member."""
+    monkeypatch.setattr(provisioning, "_runs_pods", lambda *_: True)
+    monkeypatch.setattr(provisioning, "is_remembered", lambda _: False)
+    host = mock.Mock(etcd=DetectedService(), available=True)
+    host.name = "n4"
+    return host
+
+
+def cluster_of(*services):
+    hosts = {}
+    for number, service in enumerate(services, 1):
+        host = mock.Mock(etcd=service, available=False, latest=mock.Mock(run_state=RunState.RUNNING))
+        host.name = f"n{number}"
+        hosts[host.name] = host
+    return provisioning.Provisioning("prod", lambda: hosts, mock.Mock(), lambda _: None)
+
+
+@pytest.mark.parametrize(
+    ("service", "reason", "advice"),
+    [
+        (DOCKER, "is run by docker container", "add-member --peer-urls URL"),
+        (replace(UNIT, contained=True), "in a container of etcd.service", "add-member --peer-urls URL"),
+        (replace(POD, supervisor=supervisor_named("kOps")), "is run by kOps", "kops edit cluster"),
+    ],
+)
+def test_member_that_another_tool_runs_is_not_copied(spare, service, reason, advice):
+    with pytest.raises(ManagedElsewhere, match=f"n4 cannot be set up like n1: .*{reason}") as refusal:
+        cluster_of(service, service).check(spare, NODE)
+    assert advice in refusal.value.hint
+
+
+@pytest.mark.parametrize("service", [UNIT, POD, replace(UNIT, manager=ServiceManager.PROCESS, unit="")])
+def test_member_beside_containers_is_copied(spare, service):
+    assert cluster_of(DOCKER, DOCKER, service).sibling(spare).name == "n3"
+
+
+def check_pod(spare, certificates):
+    """Check a new host for a cluster of static pods, as the review does."""
+    source = SettingsSource(
+        ServiceManager.STATIC_POD,
+        settings={**SETTINGS, "cert-file": f"{certificates}/server.crt"},
+        manifest=POD.manifest,
+        manifest_text="spec: {containers: [{name: etcd, image: etcd, command: [etcd]}]}",
+    )
+    cluster = cluster_of(POD)
+    with (
+        mock.patch.object(cluster, "like_sibling", return_value=(source, {}, "n4")),
+        mock.patch.multiple(provisioning, exists=lambda *_: False, check_host=mock.DEFAULT),
+    ):
+        cluster.check(spare, NODE)
+
+
+def test_manifest_that_cannot_be_written_is_refused_before_the_member_is_added(spare):
+    with pytest.raises(NodeError, match="/srv/tls would be visible to the pod"):
+        check_pod(spare, "/srv/tls")
+
+
+def test_manifest_of_kubeadm_passes_the_review(spare):
+    check_pod(spare, "/etc/kubernetes/pki/etcd")
