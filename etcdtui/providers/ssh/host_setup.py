@@ -29,7 +29,7 @@ from etcdtui.providers.ssh.host.join.provisioning import (
     substitutions,
     tls_settings,
 )
-from etcdtui.providers.ssh.host.join.retirement import forget_setup, is_remembered
+from etcdtui.providers.ssh.host.join.retirement import forget_setup
 from etcdtui.providers.ssh.host.tls.certificates import read_layout
 from etcdtui.providers.ssh.host.tls.neighbors import find_neighbors
 
@@ -60,7 +60,7 @@ class Setup:
         self._binaries = dict[str, str]()
         self._signers = list[str]()
         self._certs: NewHostCerts | None = None
-        is_new = host.available and not is_remembered(host)
+        is_new = host.available and not provisioning.has_usable_setup(host)
         if is_new:
             template = provisioning.sibling(host)
             self._hosts = list(dict.fromkeys([template, *self._hosts]))

@@ -58,7 +58,6 @@ from etcdtui.providers.ssh.connection.hop import parse_host
 from etcdtui.providers.ssh.host.detect.detection import ServiceSettings, is_configured
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.join.requirements import port_faults
-from etcdtui.providers.ssh.host.join.retirement import is_remembered
 from etcdtui.providers.ssh.host.releases import versions as releases
 from etcdtui.providers.ssh.host.required_tools import missing_tools
 from etcdtui.providers.ssh.host.settings.addresses import member_name
@@ -187,7 +186,7 @@ class SshBootstrapProvider(SshProvider):
 
     def _is_new(self, host: EtcdHost) -> bool:
         """Return whether a host is not in the member table and was never set up."""
-        return host.name not in self._members and host.available and not is_remembered(host)
+        return host.name not in self._members and host.available and not self.joining.has_usable_setup(host)
 
     def _plan_for(self, node: NewNode) -> MemberPlan:
         """Build a member table row for an additional host."""

@@ -17,6 +17,7 @@ from etcdtui.model.settings.urls import split_urls
 from etcdtui.model.state.advertised import is_loopback, parse_ip
 from etcdtui.model.state.membership import initial_cluster_flag
 from etcdtui.model.text import plural, sanitize
+from etcdtui.providers.certs.layout import own_directory_of
 from etcdtui.providers.operation import Operation, is_for_review
 from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.providers.script import Script, script
@@ -187,9 +188,22 @@ class Provisioning:
 
     # -- setting up --------------------------------------------------------------------------------------
 
+    def has_usable_setup(self, host: EtcdHost) -> bool:
+        """Return whether a decommissioned host has a setup that `certs enable` has not left behind."""
+        if not is_remembered(host):
+            return False
+
+        previous = host.kept(RETIRED).get("settings", {})
+        return all(
+            name in previous
+            for sibling in self.siblings(host)
+            for name, path in tls_settings(sibling.etcd.settings).items()
+            if own_directory_of(path)
+        )
+
     def check(self, host: EtcdHost, node: NewNode) -> None:
         """Raise NodeError if the host cannot run a member."""
-        if host.available and not is_remembered(host):
+        if host.available and not self.has_usable_setup(host):
             sibling = self.sibling(host)
             pattern, changes, _ = self.like_sibling(host, sibling, node, {})
             if manager_type(pattern.manager).keeps_command:
@@ -230,7 +244,7 @@ class Provisioning:
     def summarize(self, host: EtcdHost, node: NewNode) -> str:
         """Return the summary of `prepare`."""
         how = "etcd with its previous configuration"
-        if host.available and not is_remembered(host):
+        if host.available and not self.has_usable_setup(host):
             sibling = self.sibling(host)
             how = f"a {sibling.etcd.manager} as on {sibling.name}"
             if sibling.etcd.is_pod:
@@ -244,7 +258,7 @@ class Provisioning:
 
         Raises NodeError if etcd is running there, member data exists, or a requirement is missing.
         """
-        if not host.available or recommission(host):
+        if not host.available or (self.has_usable_setup(host) and recommission(host)):
             return _prepare_former_member(host, node, initial_cluster)
         forget_setup(host)
         sibling = self.sibling(host)

@@ -92,3 +92,27 @@ def test_manifest_that_cannot_be_written_is_refused_before_the_member_is_added(s
 
 def test_manifest_of_kubeadm_passes_the_review(spare):
     check_pod(spare, "/etc/kubernetes/pki/etcd")
+
+
+OWN_FILES = {"peer-cert-file": "/etc/etcdtui-certs/n1/peer.pem"}
+
+
+@pytest.mark.parametrize(
+    ("previous", "current", "is_restored"),
+    [
+        ({}, OWN_FILES, False),
+        (OWN_FILES, OWN_FILES | {"cert-file": "/etc/etcdtui-certs/n1/server.pem"}, False),
+        (OWN_FILES, OWN_FILES, True),
+        ({}, {"peer-cert-file": "/etc/kubernetes/pki/etcd/peer.crt"}, True),
+        ({}, {}, True),
+    ],
+)
+def test_former_host_gets_its_setup_back_unless_tls_was_enabled_since(
+    spare, monkeypatch, previous, current, is_restored
+):
+    monkeypatch.setattr(provisioning, "is_remembered", lambda _: True)
+    spare.kept.return_value = {"settings": {"name": "n4", **previous}}
+    cluster = cluster_of(replace(UNIT, settings=SETTINGS | current))
+
+    expected = "etcd with its previous configuration" if is_restored else "a systemd unit as on n1"
+    assert expected in cluster.summarize(spare, NODE)
