@@ -91,9 +91,9 @@ class TeamHistory:
             text = f"other accounts will not see this plan in the history: {_reasons(errors)}"
             self._publish([Event(time.time(), UNSHARED, Severity.WARNING, text)])
 
-    def read(self, max_bytes: int = MAX_BYTES, *, may_sudo: bool = True) -> TeamPlans:
+    def read(self, max_bytes: int = MAX_BYTES) -> TeamPlans:
         """Return the plans of all accounts, from all nodes that can be read."""
-        texts, errors = self._on_all(lambda file: file.read(max_bytes, may_sudo=may_sudo))
+        texts, errors = self._on_all(lambda file: file.read(max_bytes))
         plans, unreadable = merge(texts.values())
         problems = []
         if errors:
@@ -114,23 +114,20 @@ class TeamHistory:
                     break
         return team
 
-    def of_colleagues(self, *, may_sudo: bool = True) -> list[FinishedPlan]:
+    def of_colleagues(self) -> list[FinishedPlan]:
         """Return the last plans of other accounts."""
         me = operator()
-        return [plan for plan in self.read(_RECENT_BYTES, may_sudo=may_sudo).plans if plan.who != me]
+        return [plan for plan in self.read(_RECENT_BYTES).plans if plan.who != me]
 
     def watch(self, tasks: Tasks) -> None:
-        """Add the plans of other accounts to the timeline, from the last hour on, until `tasks` close.
+        """Add the plans of other accounts to the timeline, from the last hour on, until `tasks` close."""
 
-        Only the first read may use sudo, because a host logs each use.
-        """
-
-        def announce(seen: frozenset[FinishedPlan], since: float, *, may_sudo: bool = False) -> None:
-            plans = self.of_colleagues(may_sudo=may_sudo)
+        def announce(seen: frozenset[FinishedPlan], since: float) -> None:
+            plans = self.of_colleagues()
             self._publish([_event(plan) for plan in plans if plan not in seen and plan.ended > since])
             tasks.schedule("team history", partial(announce, seen.union(plans), since), _READ_INTERVAL)
 
-        first = partial(announce, frozenset[FinishedPlan](), time.time() - RECENT_PERIOD, may_sudo=True)
+        first = partial(announce, frozenset[FinishedPlan](), time.time() - RECENT_PERIOD)
         tasks.schedule("team history", first, _FIRST_READ_DELAY)
 
     def _on_all(self, work: Callable[[HistoryFile], str]) -> tuple[dict[str, str], dict[str, Unknown]]:

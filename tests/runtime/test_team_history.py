@@ -37,7 +37,7 @@ STOP = FinishedPlan("p1", "stop-node", "stop n2", "bob@jump", 100, 102, "done", 
 class Unreachable:
     name = "n9"
 
-    def read(self, _, **_options):
+    def read(self, _):
         raise NodeError("n9: not connected")
 
     append = read
@@ -149,21 +149,8 @@ def host_with(plan, *, is_readable):
     return host
 
 
-@pytest.mark.parametrize(("is_readable", "sudos"), [(True, 0), (False, 1)])
-def test_watching_uses_sudo_at_most_once(monkeypatch, is_readable, sudos):
-    monkeypatch.setattr(team_history, "_FIRST_READ_DELAY", 0)
-    monkeypatch.setattr(team_history, "_READ_INTERVAL", 0.01)
-    host = host_with(replace(STOP, ended=time.time()), is_readable=is_readable)
-    team, events = team_of(history.HostHistory(host))
-    with Tasks("test") as tasks:
-        team.watch(tasks)
-        wait_until(lambda: host.shell.run.call_count > 3, "the history is read several times")
-    assert host.shell.run_privileged.call_count == sudos
-    assert [event.text for event in events] == [STOP.sentence()]
-
-
 @pytest.mark.parametrize(("is_readable", "sudos"), [(True, 0), (False, 2)])
-def test_requested_read_uses_sudo_where_it_is_needed(is_readable, sudos):
+def test_read_uses_sudo_only_where_it_is_needed(is_readable, sudos):
     host = host_with(STOP, is_readable=is_readable)
     team, _ = team_of(history.HostHistory(host))
     assert team.read() == ((STOP,), (), False)

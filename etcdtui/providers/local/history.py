@@ -15,8 +15,8 @@ class LocalHistory:
         self._path = directory / HISTORY_NAME
         self.name = str(self._path)
 
-    def read(self, max_bytes: int, *, may_sudo: bool = True) -> str:
-        del max_bytes, may_sudo
+    def read(self, max_bytes: int) -> str:
+        del max_bytes
         with os_errors(ProviderError, self._path):
             return (
                 self._path.read_bytes()[-MAX_BYTES:].decode(errors="replace") if self._path.exists() else ""

@@ -11,12 +11,8 @@ class HistoryFile(Protocol):
     def name(self) -> str:
         """The node or the object, for messages."""
 
-    def read(self, max_bytes: int, *, may_sudo: bool = True) -> str:
-        """Return the last lines, at least those that fit into `max_bytes`. The text is untrusted.
-
-        Args:
-            may_sudo: whether a host may use sudo if the login account cannot read the file.
-        """
+    def read(self, max_bytes: int) -> str:
+        """Return the last lines, at least those that fit into `max_bytes`. The text is untrusted."""
 
     def append(self, lines: Sequence[str]) -> str:
         """Add lines, drop the first ones above `MAX_LINES`, and return the new text."""

@@ -76,6 +76,7 @@ def test_units_get_tls_a_reboot_another_host_and_new_certificates(hosts, tmp_pat
             patch_and_reboot(hosts, cli)
             members = move_n3(hosts, cli)
             done(cli, "certs", "renew", "p", "--yes")
+            assert "replace-member" in done(operator(hosts, tmp_path / "second"), "audit", "p")
         application.assert_kept(members)
     finally:
         for machine in hosts.hosts:

@@ -25,8 +25,8 @@ class LeaseHistory:
         self._lease = KubeLease(client, HISTORY_SUFFIX)
         self.name = f"the Lease with the history of {client.profile.statefulset or client.name}"
 
-    def read(self, max_bytes: int, *, may_sudo: bool = True) -> str:
-        del max_bytes, may_sudo
+    def read(self, max_bytes: int) -> str:
+        del max_bytes
         return _text_of(self._lease.read())
 
     def append(self, lines: Sequence[str]) -> str:

@@ -22,8 +22,8 @@ class HostHistory:
         self._host = host
         self.name = host.name
 
-    def read(self, max_bytes: int, *, may_sudo: bool = True) -> str:
-        return self._run("read", max_bytes, may_sudo=may_sudo)
+    def read(self, max_bytes: int) -> str:
+        return self._run("read", max_bytes)
 
     def append(self, lines: Sequence[str]) -> str:
         return self._run("append", MAX_BYTES, "\n".join(lines).encode())
@@ -31,7 +31,7 @@ class HostHistory:
     def delete(self) -> None:
         self._run("delete", 0)
 
-    def _run(self, mode: str, max_bytes: int, stdin: bytes = b"", *, may_sudo: bool = True) -> str:
+    def _run(self, mode: str, max_bytes: int, stdin: bytes = b"") -> str:
         host = self._host
         if host.connection.status is not Status.UP:
             raise NodeError(f"{self.name}: not connected")
@@ -42,12 +42,11 @@ class HostHistory:
         joints = "./" if host.etcd.container is None else "/"
         paths = (f"{posixpath.normpath(host.etcd.data_dir)}{joint}{HISTORY_NAME}" for joint in joints)
         command = script(_SCRIPT, mode, str(max_bytes), str(MAX_LINES), LINE_START, *paths)
-        uses_root = may_sudo and host.files.need_root
-        if uses_root and mode == "read":
+        if host.files.need_root and mode == "read":
             # The host logs each sudo, and most accounts can read the file without it.
             result = host.shell.run(command, timeout=_TIMEOUT)
             if result.code == 0:
                 return result.text
 
-        run = host.shell.run_privileged if uses_root else host.shell.run
+        run = host.shell.run_privileged if host.files.need_root else host.shell.run
         return checked(run(command, stdin=stdin, timeout=_TIMEOUT), self.name).text
