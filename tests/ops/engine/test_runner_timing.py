@@ -312,16 +312,19 @@ def test_half_done_first_step_is_never_refused(cluster, tmp_path, changes, is_ha
     assert is_kept == ("may have done a part of the step" in result.message) == (outcome is FAILED)
 
 
-@pytest.mark.parametrize(("changes", "outcome"), [(1, DONE), (4, FAILED)])
-def test_resumed_plan_is_kept_if_its_first_node_keeps_changing(cluster, tmp_path, changes, outcome):
+@pytest.mark.parametrize(
+    ("error", "times", "outcome"),
+    [(FactsChanged, 1, DONE), (FactsChanged, 4, REFUSED), (PlanStale, 1, REFUSED)],
+)
+def test_resumed_plan_is_kept_if_its_first_step_is_refused(cluster, tmp_path, error, times, outcome):
     store, plan = PlanStore(tmp_path / "plans"), planned(cluster)
     cluster.fail("node.start", NodeError("no route"))
     assert run(plan, cluster, store=store).outcome is FAILED
 
     rest = replace(plan, id="p2", origin="p1", steps=plan.steps[1:])
-    cluster.fail("node.start", FactsChanged("n2 has changed"), times=changes)
+    cluster.fail("node.start", error("n2 has changed"), times=times)
     assert run(rest, cluster, store=store).outcome is outcome
-    assert [entry.id for entry in store.entries()] == (["p2"] if outcome is FAILED else [])
+    assert [entry.id for entry in store.entries()] == (["p2"] if outcome is REFUSED else [])
 
 
 @pytest.mark.parametrize(("others", "outcome"), [([], REFUSED), ([1], FAILED)], ids=["alone", "together"])

@@ -196,8 +196,12 @@ class PlanFile:
                 replace(self.entry, outcome=outcome, message=text, final=final, responding=responding)
             )
         finally:
+            # A resumed plan or an undo has replaced the interrupted plan, whose work is still unfinished.
+            has_begun = self.entry.plan.origin or any(
+                state.mark is not StepStatus.PENDING for state in self.entry.states
+            )
             # A rename needs no space, and an outdated file would offer to repeat the last steps.
-            if outcome is Outcome.DONE or all(s.mark is StepStatus.PENDING for s in self.entry.states):
+            if outcome is Outcome.DONE or not has_begun:
                 self.store.retire(self.entry.id)
 
     def _write(self, entry: StoredPlan) -> None:

@@ -166,12 +166,8 @@ class Execution:
         """Describe what may have happened before a step raised FactsChanged, apart from earlier steps."""
         if not isinstance(step.args, ONLY_PROCESSES):
             return "the first attempt may have done a part of the step"
-        if self._run.index:
-            return ""
-        if self._ahead:
+        if self._ahead and not self._run.index:
             return "the same step has already run on other nodes"
-        if self._run.plan.origin:
-            return "the interrupted plan is still unfinished"
         return ""
 
     def _check_and_repeat(self, step: Step, change: FactsChanged) -> StepResult:
@@ -264,7 +260,7 @@ class Execution:
         is_refusal = isinstance(error, (PlanStale, FactsChanged))
         is_refusal |= isinstance(error, GuardRefused) and only_reads([step])
         if is_refusal and not self._run.index:
-            # Nothing was changed, so there is nothing to resume.
+            # This run has changed nothing.
             return PlanStopped(Outcome.REFUSED, text)
         sent = isinstance(error, OutcomeUnknown) or (
             isinstance(error, EtcdError) and may_have_happened(error)
