@@ -1,7 +1,7 @@
 """The form that etcd demands of the URLs in its settings (``types.NewURLs``)."""
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 
 _SCHEME = re.compile(r"(?i)https?://")
 _PORT = re.compile(r":\d*$")
@@ -53,6 +53,13 @@ def is_plain(url: str) -> bool:
 
 def with_tls(url: str) -> str:
     return f"https{url.removeprefix('http')}" if is_plain(url) else url
+
+
+def client_schemes(settings: Mapping[str, str]) -> list[str]:
+    """Return the schemes with which a member serves its clients. By default, etcd serves plain HTTP."""
+    listeners = settings.get("listen-client-urls") or "http://localhost:2379"
+    urls = split_urls(f"{listeners},{settings.get('listen-client-http-urls', '')}")
+    return sorted({url.partition(":")[0] for url in urls})
 
 
 def _host_of(url: str) -> str:

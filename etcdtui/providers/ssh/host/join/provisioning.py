@@ -13,7 +13,7 @@ from etcdtui.errors import EtcdtuiError, ManagedElsewhere, NodeError, ProviderEr
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.notes import StepResult
 from etcdtui.model.settings.tls import FILE_KINDS
-from etcdtui.model.settings.urls import split_urls
+from etcdtui.model.settings.urls import client_schemes, split_urls
 from etcdtui.model.state.advertised import is_loopback, parse_ip
 from etcdtui.model.state.membership import initial_cluster_flag
 from etcdtui.model.text import plural, sanitize
@@ -193,10 +193,15 @@ class Provisioning:
         if not is_remembered(host):
             return False
 
-        previous = host.kept(RETIRED).get("settings", {})
+        record = host.kept(RETIRED)
+        siblings = self.siblings(host)
+        schemes = record.get("client_schemes")
+        if schemes and siblings and schemes != client_schemes(siblings[0].etcd.settings):
+            return False
+
         return all(
-            name in previous
-            for sibling in self.siblings(host)
+            name in record.get("settings", {})
+            for sibling in siblings
             for name, path in tls_settings(sibling.etcd.settings).items()
             if own_directory_of(path)
         )
@@ -232,6 +237,7 @@ class Provisioning:
             check_host(host, others[0] if others else host, program, data_dir, (), wal_dir, account)
         else:
             source = read(host)
+            self._require_closed(host, node, source.settings)
             wal_dir = host.data_dir.wal_path()
             account = owner(host.files, source) if wal_dir else ""
             program = full_path(program_of(source), host.etcd.cwd)
@@ -240,6 +246,16 @@ class Provisioning:
                 missing_binaries(host, others, program)
                 program = ""
             check_host(host, host, program, host.data_dir.path(), (), wal_dir, account)
+
+    def _require_closed(self, host: EtcdHost, node: NewNode, settings: Mapping[str, str]) -> None:
+        """Raise NodeError if a host that left without being decommissioned would bring plain HTTP back."""
+        siblings = self.siblings(host)
+        is_closed = bool(siblings) and "http" not in client_schemes(siblings[0].etcd.settings)
+        if is_closed and "http" in client_schemes(settings) and node.peer_url not in self._member_urls():
+            raise NodeError(
+                f"{host.name} would serve clients over plain HTTP, which the members have turned off",
+                f"decommission it with {Command.action('remove-member', host.name)}, and then add it again",
+            )
 
     def summarize(self, host: EtcdHost, node: NewNode) -> str:
         """Return the summary of `prepare`."""

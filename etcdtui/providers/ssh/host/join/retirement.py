@@ -4,6 +4,7 @@ import time
 from collections.abc import Collection, Mapping
 from typing import Any
 
+from etcdtui.model.settings.urls import client_schemes
 from etcdtui.providers.preludes import EXISTS
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.commands.shell import checked
@@ -68,6 +69,7 @@ def record_retirement(
         "wal_dir": detected.wal_dir,
         "owner": owner(host.files, before),
         "settings": {"name": host.member_name, **({} if before.manifest else tls_settings)},
+        "client_schemes": client_schemes(before.settings),
         "beside": sorted(other_units),
     }
     host.keep(RETIRED, record)

@@ -10,7 +10,7 @@ from etcdtui.model.cluster import RunState
 from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.detect.supervision import supervisor_named, supervisor_of_tool
-from etcdtui.providers.ssh.host.join import provisioning
+from etcdtui.providers.ssh.host.join import provisioning, retirement
 from etcdtui.providers.ssh.host.settings.source import SettingsSource
 
 SETTINGS = {
@@ -116,3 +116,63 @@ def test_former_host_gets_its_setup_back_unless_tls_was_enabled_since(
 
     expected = "etcd with its previous configuration" if is_restored else "a systemd unit as on n1"
     assert expected in cluster.summarize(spare, NODE)
+
+
+PLAIN = {"listen-client-urls": "http://10.0.0.1:2379"}
+BOTH = {"listen-client-urls": "http://10.0.0.1:2379,https://10.0.0.1:2379"}
+CLOSED = {"listen-client-urls": "https://10.0.0.1:2379"}
+
+
+@pytest.mark.parametrize(
+    ("previous", "current", "is_restored"),
+    [
+        (BOTH, CLOSED, False),
+        (CLOSED | {"listen-client-http-urls": "http://127.0.0.1:2381"}, CLOSED, False),
+        ({}, CLOSED, False),
+        (PLAIN, BOTH, False),
+        (BOTH, BOTH, True),
+        (CLOSED, CLOSED, True),
+        ({}, PLAIN, True),
+    ],
+)
+def test_former_host_gets_its_setup_back_only_if_it_serves_clients_like_the_members(
+    spare, monkeypatch, previous, current, is_restored
+):
+    monkeypatch.setattr(provisioning, "is_remembered", lambda _: True)
+    monkeypatch.setattr(retirement, "owner", lambda *_: "etcd")
+    before = SettingsSource(ServiceManager.SYSTEMD, settings=previous)
+    retirement.record_retirement(spare, before, [], "stamp", tls_settings=OWN_FILES, other_units=())
+    spare.kept.return_value = spare.keep.call_args.args[1]
+    cluster = cluster_of(replace(UNIT, settings=SETTINGS | OWN_FILES | current))
+
+    assert cluster.has_usable_setup(spare) is is_restored
+
+
+def check_configured(spare, own, current, *, is_member=False):
+    """Check a host that still has the settings of a member."""
+    spare.available = False
+    cluster = cluster_of(replace(UNIT, settings=SETTINGS | current))
+    with (
+        mock.patch.object(cluster, "_member_urls", return_value={NODE.peer_url} if is_member else set()),
+        mock.patch.multiple(
+            provisioning,
+            read=lambda _: SettingsSource(ServiceManager.SYSTEMD, settings=own),
+            owner=lambda *_: "etcd",
+            is_wiped=lambda _: False,
+            check_host=mock.DEFAULT,
+        ),
+    ):
+        cluster.check(spare, NODE)
+
+
+def test_host_that_was_not_decommissioned_does_not_bring_plain_http_back(spare):
+    with pytest.raises(NodeError, match="n4 would serve clients over plain HTTP") as refusal:
+        check_configured(spare, BOTH, CLOSED)
+    assert "remove-member n4" in refusal.value.hint
+
+
+@pytest.mark.parametrize(
+    ("own", "current", "is_member"), [(BOTH, BOTH, False), (CLOSED, CLOSED, False), (BOTH, CLOSED, True)]
+)
+def test_host_that_opens_nothing_new_joins_with_its_settings(spare, own, current, is_member):
+    check_configured(spare, own, current, is_member=is_member)
