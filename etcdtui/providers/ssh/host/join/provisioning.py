@@ -13,7 +13,7 @@ from etcdtui.errors import EtcdtuiError, ManagedElsewhere, NodeError, ProviderEr
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.notes import StepResult
 from etcdtui.model.settings.tls import FILE_KINDS
-from etcdtui.model.settings.urls import client_schemes, split_urls
+from etcdtui.model.settings.urls import client_schemes, preferring_tls, split_urls
 from etcdtui.model.state.advertised import is_loopback, parse_ip
 from etcdtui.model.state.membership import initial_cluster_flag
 from etcdtui.model.text import plural, sanitize
@@ -176,12 +176,12 @@ class Provisioning:
         if planned := self._planned(host.name):
             return planned
         if not host.available:
-            return NewNode(host.name, host.etcd.peer_urls[0], host.etcd.client_urls[0])
+            return NewNode(host.name, host.etcd.peer_urls[0], _client_url(host.etcd))
         sibling = next((h for h in self.siblings(host) if h.etcd.client_urls), None)
         if sibling is None:
             raise ProviderError(f"{self._name}: no host is known to run a member, so addresses are unknown")
         peer = sibling.etcd.peer_urls[0]
-        client = sibling.etcd.client_urls[0]
+        client = _client_url(sibling.etcd)
         if is_loopback(peer) or not is_loopback(client):
             client = with_host(client, matching_address(host, sibling, client))
         return NewNode(host.name, with_host(peer, matching_address(host, sibling, peer)), client)
@@ -337,6 +337,12 @@ class Provisioning:
         if not (changes.get("data-dir") or pattern.settings.get("data-dir", "")).startswith("/"):
             raise NodeError(f"{sibling.name}: the full path of its data directory is unknown")
         return pattern, changes, name
+
+
+def _client_url(etcd: DetectedService) -> str:
+    """Return the first client URL. If its host also serves TLS, return that URL, which outlasts the other."""
+    first = urlsplit(etcd.client_urls[0]).hostname
+    return preferring_tls([url for url in etcd.client_urls if urlsplit(url).hostname == first])[0]
 
 
 def _can_be_copied(etcd: DetectedService) -> bool:

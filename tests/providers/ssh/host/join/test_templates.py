@@ -176,3 +176,21 @@ def test_host_that_was_not_decommissioned_does_not_bring_plain_http_back(spare):
 )
 def test_host_that_opens_nothing_new_joins_with_its_settings(spare, own, current, is_member):
     check_configured(spare, own, current, is_member=is_member)
+
+
+@pytest.mark.parametrize(
+    ("advertised", "named"),
+    [
+        ("http://{0}:2379,https://{0}:2379", "https://10.0.0.4:2379"),
+        ("http://{0}:2379,http://localhost:2379,https://{0}:2389", "https://10.0.0.4:2389"),
+        ("http://{0}:2379,https://localhost:2379", "http://10.0.0.4:2379"),
+        ("http://{0}:2379", "http://10.0.0.4:2379"),
+    ],
+)
+def test_new_node_is_named_by_its_tls_url_and_advertises_all(spare, monkeypatch, advertised, named):
+    monkeypatch.setattr(provisioning, "matching_address", lambda *_: "10.0.0.4")
+    theirs, ours = ({"advertise-client-urls": advertised.format(ip)} for ip in ("10.0.0.1", "10.0.0.4"))
+    node = cluster_of(replace(UNIT, settings=SETTINGS | theirs))._node(spare)
+
+    assert node.client_url == named
+    assert ours.items() <= provisioning._join_settings(node, "n4", {}, ours).items()
