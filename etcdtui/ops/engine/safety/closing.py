@@ -15,7 +15,7 @@ from etcdtui.model.state.quorum import is_healthy_voter, quorum_of
 from etcdtui.model.state.service import QUORUM, WRITES, Condition, Subject, etcd_nodes
 from etcdtui.ops.arguments.cluster import RepeatClosingCheck, WaitForDependents
 from etcdtui.ops.arguments.maintenance import PROBE
-from etcdtui.ops.arguments.members import AddMember
+from etcdtui.ops.arguments.members import AddMember, DropHost
 from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.recovery import CopyData, UnarchiveData
@@ -133,6 +133,9 @@ class ClosingCheck:
             return
 
         self._announced = _lost_subjects(plan, state, self._before)
+        for drop in all_args(plan.steps, DropHost):
+            # The dependents on a host that leaves the profile cannot be read any more.
+            self._announced |= {subject_of(subject.name, drop.node, state) for subject in self._before}
         if isinstance(last := plan.steps[-1].args, StartNode):
             # The plan does not wait for the readiness probe of this pod.
             self._announced.add(subject_of(POD, last.node, state))

@@ -8,6 +8,7 @@ from etcdtui.errors import DeadlineExceeded, NodeError, NotPermitted, Refused
 from etcdtui.model.cluster import Alarm
 from etcdtui.model.notes import warning
 from etcdtui.model.state.dependents import Dependent, Readiness
+from etcdtui.ops.arguments.members import DropHost
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
 from etcdtui.ops.engine.review import warnings_of
 from etcdtui.ops.engine.safety import closing
@@ -144,3 +145,24 @@ def test_cancelling_ends_the_wait_without_claiming_success(cluster, clock):
     clock.at(began + 5, cancel.set)
     result = changing(cluster, cancel=cancel)
     assert result.exit_code == 6 and clock.now < began + closing.RECOVERY_TIMEOUT
+
+
+@pytest.mark.parametrize(
+    ("gone", "broken"), [({"n3"}, []), ({"n2", "n3"}, ["api on n2 was not found any more"])]
+)
+def test_only_the_client_on_a_dropped_host_may_disappear(cluster, gone, broken):
+    endpoints = tuple(url for member in cluster.state().members for url in member.client_urls)
+    hosts = {"n1", "n2", "n3"}
+
+    def dependents(node):
+        server = Dependent("api", node, Readiness.READY, run="1", endpoints=endpoints)
+        return (server,) if node in hosts else ()
+
+    def drop(*_):
+        hosts.difference_update(gone)
+        return "dropped"
+
+    cluster.dependents = dependents
+    plan = replace(CHANGE, steps=(*CHANGE.steps, Step.of(DropHost("n3"), "drop n3", "call")))
+    result = run(plan, cluster, executors={"change": lambda *_: "changed", DropHost.verb: drop})
+    assert (problems(result.broken), result.exit_code) == (broken, 1 if broken else 0)
