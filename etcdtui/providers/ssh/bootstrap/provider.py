@@ -58,6 +58,7 @@ from etcdtui.providers.ssh.connection.hop import parse_host
 from etcdtui.providers.ssh.host.detect.detection import ServiceSettings, is_configured
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.join.requirements import port_faults
+from etcdtui.providers.ssh.host.join.retirement import is_remembered
 from etcdtui.providers.ssh.host.releases import versions as releases
 from etcdtui.providers.ssh.host.required_tools import missing_tools
 from etcdtui.providers.ssh.host.settings.addresses import member_name
@@ -185,8 +186,20 @@ class SshBootstrapProvider(SshProvider):
     # -- additional hosts ------------------------------------------------------------------------------
 
     def _is_new(self, host: EtcdHost) -> bool:
-        """Return whether a host is not in the member table and was never set up."""
-        return host.name not in self._members and host.available and not self.joining.has_usable_setup(host)
+        """Return whether a host needs a setup. One in the member table does if its own is outdated."""
+        if not host.available or self.joining.has_usable_setup(host):
+            return False
+        return host.name not in self._members or is_remembered(host)
+
+    def _check_tls(self, host: EtcdHost) -> None:
+        """Raise NodeError if the profile would set a host up without the TLS that the members use."""
+        urls = (url for sibling in self.joining.siblings(host) for url in sibling.etcd.peer_urls)
+        if self.boot.tls is Tls.NONE and any(url.startswith("https:") for url in urls):
+            raise NodeError(
+                f"the members use TLS, but `bootstrap` in the profile would add {host.name} without it",
+                f"complete {Command('certs enable')}; that section then needs `tls: generated` with the "
+                f"cluster's CA in {self._store.directory}, or `tls: provided` with your files",
+            )
 
     def _plan_for(self, node: NewNode) -> MemberPlan:
         """Build a member table row for an additional host."""
@@ -520,7 +533,11 @@ class _Provisioning(SshProvisioning):
     def check_prepare(self, node: NewNode) -> None:
         """Run the preflight checks if the host is new."""
         host = self._host(node.name)
-        if not self._provider._is_new(host):
+        is_new = self._provider._is_new(host)
+        # A member that is replaced in place keeps its own URLs, and takes nothing from the profile.
+        if is_new or node == self._provider._planned(host.name):
+            self._provider._check_tls(host)
+        if not is_new:
             return super().check_prepare(node)
         # The preflight treats a port as taken if it is in use on any address of the host. `port_faults`
         # checks the node's own URLs instead.
