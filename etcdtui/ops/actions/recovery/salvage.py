@@ -14,7 +14,7 @@ from etcdtui.model.cluster import ClusterState, EndpointRow, RunState, State
 from etcdtui.model.findings import startup
 from etcdtui.model.health import Remedy
 from etcdtui.model.identity import Identity
-from etcdtui.model.notes import suggestion
+from etcdtui.model.notes import Topic, suggestion, warning
 from etcdtui.model.state.quorum import is_healthy_voter
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.actions.recovery import actions as recovery_actions
@@ -122,8 +122,9 @@ def _plan_stop(request: Request, pairs: tuple[Pair, ...], needed: SalvageNeeded)
         steps = (nodes.bare_stop(*pairs[0]),)
 
     notes = (
+        # The assurances cover only the stops, and not the rebuild that they are for.
+        warning("not checked: a second review follows, which shows what can be saved", topic=Topic.LOSS),
         "the data cannot be read while a pod uses it or etcd accepts writes; no data is changed",
-        "a second review follows, which shows what can be saved",
         suggestion("review the second plan of the salvage, which lists the recoverable data"),
     )
     change = f"all nodes to read the data of {sanitize(needed.node)}"
