@@ -58,7 +58,6 @@ from etcdtui.providers.ssh.connection.hop import parse_host
 from etcdtui.providers.ssh.host.detect.detection import ServiceSettings, is_configured
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.join.requirements import port_faults
-from etcdtui.providers.ssh.host.join.retirement import is_remembered
 from etcdtui.providers.ssh.host.releases import versions as releases
 from etcdtui.providers.ssh.host.required_tools import missing_tools
 from etcdtui.providers.ssh.host.settings.addresses import member_name
@@ -186,10 +185,8 @@ class SshBootstrapProvider(SshProvider):
     # -- additional hosts ------------------------------------------------------------------------------
 
     def _is_new(self, host: EtcdHost) -> bool:
-        """Return whether a host needs a setup. One in the member table does if its own is outdated."""
-        if not host.available or self.joining.has_usable_setup(host):
-            return False
-        return host.name not in self._members or is_remembered(host)
+        """Return whether a host needs a setup, as one in the member table does after a reinstallation."""
+        return host.available and not self.joining.has_usable_setup(host)
 
     def _check_tls(self, host: EtcdHost) -> None:
         """Raise NodeError if the profile would set a host up without the TLS that the members use."""
@@ -202,9 +199,14 @@ class SshBootstrapProvider(SshProvider):
             )
 
     def _plan_for(self, node: NewNode) -> MemberPlan:
-        """Build a member table row for an additional host."""
-        names = self.joining.member_names(self.host(node.name))
-        name = node.member or member_name(node.name, names, set(names.values()))
+        """Build a member table row for a new host. One in the table keeps the name that its paths have."""
+        if planned := self._members.get(node.name):
+            default_name = planned.name
+        else:
+            names = self.joining.member_names(self.host(node.name))
+            default_name = member_name(node.name, names, set(names.values()))
+
+        name = node.member or default_name
         peer = urlsplit(node.peer_url)
         client = urlsplit(node.client_url)
         ports = client.port or CLIENT_PORT, peer.port or PEER_PORT
@@ -554,9 +556,9 @@ class _Provisioning(SshProvisioning):
         return None
 
     def plan_prepare(self, node: NewNode, initial_cluster: Mapping[str, str]) -> Operation:
-        """Prepare a node. A host outside the member table is set up like the bootstrapped hosts."""
+        """Prepare a node. A host without a usable setup is set up like the bootstrapped hosts."""
         host = self._host(node.name)
-        if host.name not in self._provider._members and (not host.probed or host.available):
+        if not host.probed or host.available:
             host.probe(full=True)
         if not self._provider._is_new(host):
             return super().plan_prepare(node, initial_cluster)

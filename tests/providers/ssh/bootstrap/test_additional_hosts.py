@@ -1,6 +1,7 @@
 """Growing, shrinking and tearing down a cluster bootstrapped through real sshds, including added hosts."""
 
 import contextlib
+import shutil
 import subprocess
 import tarfile
 from collections.abc import Iterator
@@ -150,6 +151,27 @@ def test_additional_host_is_set_up_like_the_bootstrapped_hosts(stage: Stage) -> 
     session.close()
     assert stage.running() == []
     assert [path.name for path in etc.rglob("*")] == []
+
+
+@pytest.mark.long
+@pytest.mark.timeout(180)
+def test_reinstalled_founder_gets_its_certificates(stage: Stage) -> None:
+    boot = replace(stage.boot, tls=Tls.GENERATED)
+    with contextlib.closing(stage.session(boot)) as session:
+        run_to_its_end(session)
+        ready(session, 3)
+        done(do(session, "stop-node", "m2"))
+
+    certificates = stage.root / "etc/tls/m2"
+    shutil.rmtree(certificates)
+    shutil.rmtree(stage.root / "data/m2")
+    for file in (stage.root / "etc/m2.yaml", *stage.root.glob("data/m2.*")):
+        file.unlink()
+
+    with contextlib.closing(stage.session(boot)) as session:
+        done(session.execute(session.prepare("replace-member", session.settled().find("m2"))))
+        assert {member.name for member in ready(session, 3).members} == {"m0", "m1", "m2"}
+    assert len(list(certificates.glob("*.pem"))) == 6
 
 
 @pytest.mark.long

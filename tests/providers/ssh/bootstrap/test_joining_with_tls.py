@@ -18,7 +18,7 @@ MEMBERS = (MemberPlan("n1", "m1", "10.0.0.1"), MemberPlan("n2", "m2", "10.0.0.2"
 def cluster(monkeypatch):
     """Return a provider without connections, whose members use a scheme between them."""
 
-    def create(tls, scheme, *, has_usable_setup=False, is_remembered=False):
+    def create(tls, scheme, *, has_usable_setup=False):
         def host(name):
             host = mock.Mock(available=True)
             host.name = name
@@ -37,7 +37,6 @@ def cluster(monkeypatch):
         monkeypatch.setattr(module.SshProvider, "joining", joining)
         monkeypatch.setattr(module.SshBootstrapProvider, "_member_settings", lambda _: etcd.settings)
         monkeypatch.setattr(module._Provisioning, "_configurable_host", lambda _, name: host(name))
-        monkeypatch.setattr(module, "is_remembered", lambda _: is_remembered)
         monkeypatch.setattr(module, "preflight_hosts", lambda *_, **__: ())
         monkeypatch.setattr(module, "port_faults", lambda *_: ())
         profile = mock.Mock(SshProfile, bootstrap=HostsBootstrap(members=MEMBERS, tls=tls))
@@ -75,7 +74,13 @@ def test_host_with_its_own_setup_and_urls_needs_no_tls_in_the_profile(cluster, n
     cluster(Tls.NONE, "https", has_usable_setup=True).provisioning.check_prepare(node_on(name, "https"))
 
 
-@pytest.mark.parametrize("is_outdated", [True, False])
-def test_founder_is_set_up_from_the_profile_only_if_its_setup_is_outdated(cluster, is_outdated):
-    provider = cluster(Tls.GENERATED, "https", has_usable_setup=not is_outdated, is_remembered=True)
-    assert provider._is_new(provider.host("n2")) is is_outdated
+@pytest.mark.parametrize("has_usable_setup", [True, False])
+def test_founder_is_set_up_from_the_profile_only_without_a_usable_setup(cluster, has_usable_setup):
+    provider = cluster(Tls.GENERATED, "https", has_usable_setup=has_usable_setup)
+    assert provider._is_new(provider.host("n2")) is not has_usable_setup
+
+
+def test_founder_keeps_its_name_in_the_member_table(cluster):
+    provider = cluster(Tls.GENERATED, "https")
+    provider.replan(HostsBootstrap(members=(MEMBERS[0], MemberPlan("n2", "second", "10.0.0.2"))))
+    assert provider._plan_for(node_on("n2", "https")).name == "second"
