@@ -27,12 +27,13 @@ from etcdtui.model.bootstrap.plan import (
 )
 from etcdtui.model.notes import StepResult, warning
 from etcdtui.model.settings import etcd_config
-from etcdtui.model.settings.urls import preferring_tls
+from etcdtui.model.settings.urls import is_plain, preferring_tls, split_urls
 from etcdtui.model.state.advertised import CLIENT_PORT
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import Prompter
 from etcdtui.providers.certs import provided
 from etcdtui.providers.certs.issue import utc_now
+from etcdtui.providers.certs.layout import own_directory_of
 from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.parts.nodes import NewNode
@@ -68,6 +69,13 @@ from etcdtui.tasks import Tasks
 
 _ARE_ABSENT = Script(EXISTS, 'is_absent "$1" && is_absent "$2"')
 _READ_ONLY_STEPS = ("check", "records", "service")
+_CLIENT_URLS = "advertise-client-urls"
+
+
+def _began_without_tls(settings: Mapping[str, str]) -> bool:
+    """Return whether a member was set up for plain HTTP. After `certs enable`, its peer URL does not tell."""
+    has_plain_clients = any(map(is_plain, split_urls(settings.get(_CLIENT_URLS, ""))))
+    return has_plain_clients or bool(own_directory_of(settings.get("peer-trusted-ca-file", "")))
 
 
 class SshBootstrapProvider(SshProvider):
@@ -91,7 +99,10 @@ class SshBootstrapProvider(SshProvider):
 
     @property
     def boot(self) -> HostsBootstrap:
-        return for_existing(self._described, self._member_settings())
+        settings = self._member_settings()
+        if self._described.is_tls_implied and _began_without_tls(settings):
+            return for_existing(replace(self._described, tls=Tls.NONE), settings)
+        return for_existing(self._described, settings)
 
     def _member_settings(self) -> Mapping[str, str]:
         """Return the settings of a member that a bootstrap has set up; empty if none has been found."""
@@ -105,7 +116,11 @@ class SshBootstrapProvider(SshProvider):
         # An account that may not read the files still sees the member list.
         urls = [url for member in self._listed_members for url in member.peer_urls]
         is_running = any(host.latest.pid for host in hosts)
-        return {PEER_URLS: urls[0]} if urls and is_running else {}
+        if not (urls and is_running):
+            return {}
+
+        client_urls = (url for member in self._listed_members for url in member.client_urls)
+        return {PEER_URLS: urls[0], _CLIENT_URLS: ",".join(client_urls)}
 
     def _client_url(self, member: MemberPlan) -> str:
         """Return the URL at which to look for a member. TLS is no use without a certificate for it."""

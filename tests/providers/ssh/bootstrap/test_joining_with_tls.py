@@ -7,6 +7,7 @@ import pytest
 from etcdtui.config.remote import SshProfile
 from etcdtui.errors import NodeError
 from etcdtui.model.bootstrap.plan import HostsBootstrap, MemberPlan, Tls
+from etcdtui.providers.certs.layout import OWN_DIRECTORY
 from etcdtui.providers.parts.nodes import NewNode
 from etcdtui.providers.ssh.bootstrap import provider as module
 from etcdtui.providers.ssh.host.detect.detection import DetectedService
@@ -84,3 +85,30 @@ def test_founder_keeps_its_name_in_the_member_table(cluster):
     provider = cluster(Tls.GENERATED, "https")
     provider.replan(HostsBootstrap(members=(MEMBERS[0], MemberPlan("n2", "second", "10.0.0.2"))))
     assert provider._plan_for(node_on("n2", "https")).name == "second"
+
+
+@pytest.mark.parametrize(
+    ("schemes", "directory", "dialed", "tls"),
+    [
+        pytest.param((["http"], ["http"]), OWN_DIRECTORY, ("http", "http"), Tls.NONE, id="after round 1"),
+        pytest.param((["http", "https"], ["http"]), OWN_DIRECTORY, ("https", "http"), Tls.NONE, id="round 2"),
+        pytest.param((["https"], ["http", "https"]), OWN_DIRECTORY, ("https",) * 2, Tls.NONE, id="round 3"),
+        pytest.param((["http"], ["http"]), "manual", ("http", "http"), Tls.NONE, id="only for peers"),
+        pytest.param((["https"], ["https"]), "tls", ("https", "https"), Tls.GENERATED, id="from the start"),
+    ],
+)
+def test_profile_without_tls_key_dials_what_the_members_serve(cluster, schemes, directory, dialed, tls):
+    provider = cluster(Tls.GENERATED, "https")
+    provider.replan(HostsBootstrap(members=MEMBERS, is_tls_implied=True))
+    provider._listed_urls = frozenset()
+    for member, served in zip(MEMBERS, schemes, strict=True):
+        settings = {
+            "initial-advertise-peer-urls": f"https://{member.address}:2380",
+            "advertise-client-urls": ",".join(f"{scheme}://{member.address}:2379" for scheme in served),
+            "peer-trusted-ca-file": f"/etc/etcd/{directory}/{member.name}/ca.pem",
+        }
+        provider._inventory.by_id[member.host] = mock.Mock(etcd=DetectedService(settings=settings))
+    provider._member_settings = lambda: provider._inventory.by_id["n1"].etcd.settings
+
+    assert set(provider.seeds()) == {f"{dialed[0]}://10.0.0.1:2379", f"{dialed[1]}://10.0.0.2:2379"}
+    assert provider.boot.tls is tls
