@@ -56,8 +56,8 @@ def test_five_jobs_on_members_that_were_started_by_hand(by_hand, tmp_path):
         patch_and_reboot(lab, cli)
         hosts = move_n3(lab, cli)
 
-        history = done(colleague, "audit", "p")
-        assert [history.count(action) for action in ("certs-enable", "reboot", "replace-member")] == [3, 1, 1]
+        history = [record["action"] for record in colleague.json("audit", "p", "-o", "json")]
+        assert history == [*["certs-enable"] * 3, "reboot", "replace-member"]
 
         done(cli, "snapshot", "save", "p", "--file", str(tmp_path / "backup.db"))
         assert "hash" in done(cli, "snapshot", "verify", str(tmp_path / "backup.db"), "--boot")
