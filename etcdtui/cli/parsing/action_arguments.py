@@ -155,7 +155,7 @@ def _dest(field: Field) -> str:
 
 
 def _metavar(field: Field) -> str:
-    names = {Kind.INT: "N", Kind.DURATION: "TIME", Kind.PATH: "FILE"}
+    names = {Kind.INT: "N", Kind.DURATION: "TIME", Kind.PATH: "DIR" if field.is_directory else "FILE"}
     return names.get(field.kind, field.name.upper().replace("_", "-"))
 
 

@@ -107,6 +107,8 @@ class Field:
     """Whether the form wraps its text over several rows."""
     is_argument: bool = False
     """Whether an optional field is a word before the profile, and not a flag."""
+    is_directory: bool = False
+    """Whether a `Kind.PATH` names a directory."""
 
 
 class Options:

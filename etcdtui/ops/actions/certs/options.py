@@ -22,6 +22,7 @@ class RenewOptions(Options):
         "install certificates from your own CA instead",
         flag_help="install the certificates in this directory, which your own CA has issued, instead of "
         "issuing new ones",
+        is_directory=True,
     )
     days = DaysOption.days
     only = option(

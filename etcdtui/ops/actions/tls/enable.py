@@ -61,6 +61,7 @@ class EnableOptions(Options):
         "default: a new CA issues the certificates",
         flag_help="install the certificates in this directory, which your own CA has issued (default: "
         "create a CA)",
+        is_directory=True,
     )
     clients_use_tls = option(
         "All clients use TLS",

@@ -99,6 +99,7 @@ def directory_option(hint: str, **details: object) -> str:
         default=default,
         flag_help="save the recovered database as a snapshot in this directory (default: the cluster's "
         "folder in ~/.local/share/etcdtui/snapshots)",
+        is_directory=True,
         **details,
     )
 
