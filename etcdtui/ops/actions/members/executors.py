@@ -209,17 +209,16 @@ def _update(args: UpdatePeerUrls, context: Context) -> str:
     def updated(shot: ClusterState) -> bool:
         return any(m.id == args.member and sorted(m.peer_urls) == new_urls for m in shot.members)
 
-    name = sanitize(state.label(args.member))
-    urls = sanitize(", ".join(args.peer_urls))
+    # The verification adds the member's name and its URLs to the result.
     if updated(state):
-        return f"{name} already has {urls}"
+        return "the peer URLs were already updated"
     _send(
         context,
         _request_target(state),
         lambda api: api.member_update(args.member, args.peer_urls, CALL_TIMEOUT),
         updated,
     )
-    return f"{name} has the peer URLs {urls}"
+    return "updated the peer URLs"
 
 
 def _stable_state(args: MembershipChange, state: ClusterState, context: Context) -> ClusterState:

@@ -246,18 +246,18 @@ ALONE: dict[str, tuple[str, dict[str, Any], Script, list[str], str | Exception, 
     "already a voter": ("member.promote", new(3, 3), lambda c: None, [], "n3 is already a voter", 0),
     "its peer URL is changed": (
         "member.update", {"member": 3, "peer_urls": ["http://b"]}, lambda c: None,
-        ["n1: n3 is at http://b"], "n3 has the peer URLs http://b", 0,
+        ["n1: n3 is at http://b"], "updated the peer URLs", 0,
     ),
     "the MemberUpdate response is lost": (
         "member.update", {"member": 3, "peer_urls": ["http://b"]},
-        lambda c: c.fail("member.update done", LOST), ["n1: n3 is at http://b"], "n3 has the peer URLs", 0,
+        lambda c: c.fail("member.update done", LOST), ["n1: n3 is at http://b"], "updated the peer URLs", 0,
     ),
     "the MemberUpdate request is lost": (
         "member.update", {"member": 3, "peer_urls": ["http://b"]}, lambda c: c.fail("member.update", LOST),
         [], OutcomeUnknown("no answer in 8 s"), 0,
     ),
     "it has that peer URL": (
-        "member.update", {"member": 3, "peer_urls": [peer(3)]}, lambda c: None, [], "n3 already has http", 0,
+        "member.update", {"member": 3, "peer_urls": [peer(3)]}, lambda c: None, [], "already updated", 0,
     ),
     "a node has no member": (
         "node.prepare", {"node": "n51", "peer_url": peer(51), "client_url": client(51)}, lambda c: None,
