@@ -58,6 +58,8 @@ class Operation:
     """Raises ProviderError if a new plan must not have the operation. A running plan does not ask again."""
     start: StartMethod | None = field(default=None, kw_only=True)
     """Set if it starts a node that can be started in several ways. `perform` calls `announce_start` then."""
+    outline: str = field(default="", kw_only=True)
+    """`summary` without its process ID or command line, which a plan can change. Empty if it has neither."""
 
     def unchecked(self) -> Operation:
         """Return it without `check`, for a step that depends on what earlier steps of its plan will do."""

@@ -61,7 +61,8 @@ class LocalLifecycle:
                 self._cluster.binary_for(node)
 
         perform = partial(self._start_node, node)
-        return Operation(shlex.join(argv), perform, check=require_binary, start=_start_method(argv))
+        start = _start_method(argv)
+        return Operation(shlex.join(argv), perform, check=require_binary, start=start, outline="start etcd")
 
     def _start_node(self, node: str) -> str:
         """Raises NodeError if etcd cannot be started or exits immediately, or ProviderError without etcd."""
@@ -99,7 +100,8 @@ class LocalLifecycle:
             time.sleep(_RESTART_DELAY)
 
     def plan_stop(self, node: str, timeout: float = STOP_TIMEOUT) -> Operation:
-        return Operation(self._describe("TERM", node), partial(self._end, node, "stopped", timeout))
+        perform = partial(self._end, node, "stopped", timeout)
+        return Operation(self._describe("TERM", node), perform, outline="send SIGTERM to etcd")
 
     def plan_restart(self, node: str) -> None:
         """No service manager starts a local etcd again."""

@@ -9,6 +9,7 @@ from etcdtui.errors import NodeError
 from etcdtui.ops.arguments.settings import Restart
 from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.plan import Outcome
+from etcdtui.ops.engine.safety.starts import with_current_starts
 from etcdtui.ops.engine.verifications import CheckResult
 from etcdtui.ops.shared.reconfigure import NodeChange, change_steps, producer, verifier
 from tests.support.consoles import cluster, console, done, ready
@@ -92,3 +93,17 @@ def test_failed_check_without_files_reports_no_rollback(tmp_path):
         steps = change_steps(request, [change], Restart.NONE)
         result = session.execute(make_plan(request, "test", "test", steps, (), ()))
         assert "the handshake failed" in result.message and "rolled back" not in result.message
+
+
+@pytest.mark.slow
+def test_edit_of_settings_names_neither_the_old_process_nor_its_command(tmp_path):
+    with cluster(tmp_path) as provider, console(provider, tmp_path) as session:
+        ready(session)
+        request = _request(session)
+        change = NodeChange("n1", "n1", settings={"max-wals": "6"}, settings_paths=("flags",))
+        steps = change_steps(request, [change], Restart.OFFLINE)
+        (step,) = with_current_starts(make_plan(request, "test", "test", steps, (), ()), provider).steps
+
+        assert step.call == "send SIGTERM to etcd; back up and replace flags; start etcd"
+        assert step.undo.call == "send SIGTERM to etcd; restore flags; start etcd"
+        assert step.expects.start.settings["name"] == "n1"

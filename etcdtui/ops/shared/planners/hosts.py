@@ -63,7 +63,9 @@ class HostPlanner:
     ) -> tuple[list[Operation], list[Operation]]:
         """Return the calls of `restart_with_edit` before and after the edit."""
         lifecycle = lifecycle_of(self.provider)
-        return [lifecycle.plan_stop(name)], [lifecycle.plan_start(name)]
+        # A plan may restart a node several times, and an undo finds another process too.
+        stopping = lifecycle.plan_stop(name)
+        return [replace(stopping, summary=stopping.outline or stopping.summary)], [lifecycle.plan_start(name)]
 
     def restart_with_edit(
         self, context: Context, name: str, edit: Callable[[], StepResult], /

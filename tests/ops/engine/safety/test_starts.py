@@ -205,3 +205,22 @@ def test_saved_plan_is_stale_if_its_start_has_changed(saved, now):
 )
 def test_saved_plan_runs_with_the_same_start(saved, now):
     require_saved_starts(restart(saved), restart(now))
+
+
+@pytest.mark.parametrize(
+    ("now", "between", "call"),
+    [
+        (process(), (), "start `old`"),
+        (process(), (SET_QUOTA,), "start etcd"),
+        (process(), (REVERT,), "start etcd"),
+        (process(), (SET_QUOTA.with_fields(node="n2"),), "start `old`"),
+        (PROPOSAL, (SET_QUOTA,), "start `old`, after applying this plan's changes to it"),
+    ],
+)
+def test_start_after_an_edit_does_not_show_the_old_command_as_its_own(now, between, call):
+    provider = provider_of(now)
+    provider.lifecycle.plan_start.return_value = Operation(
+        "start `old`", str, start=now, outline="start etcd"
+    )
+    plan = with_current_starts(restart(now, *between, mode=Mode.RESUMED), provider)
+    assert (plan.steps[-1].call, plan.steps[-1].expects.start) == (call, now)

@@ -411,11 +411,15 @@ class Shell:
         return self.root is not Root.IS and self._sudo.allowed
 
     def operation(
-        self, summary: str, perform: Callable[[], StepResult | str], *commands: HostCommand
+        self, summary: str, perform: Callable[[], StepResult | str], *commands: HostCommand, outline: str = ""
     ) -> Operation:
         """Return an operation on this host. `perform` makes its changes by running `commands`."""
+
+        def on_host(text: str) -> str:
+            return f"{self.connection.hop.label}: {sanitize(text, MAX_DESCRIPTION)}"
+
         lines = tuple(command.line for command in commands)
-        return Operation(f"{self.connection.hop.label}: {sanitize(summary, MAX_DESCRIPTION)}", perform, lines)
+        return Operation(on_host(summary), perform, lines, outline=outline and on_host(outline))
 
     # -- files -------------------------------------------------------------------------------------
 

@@ -53,6 +53,8 @@ class Control(NamedTuple):
     command: HostCommand
     prose: str = ""
     """Stands in for a command that earlier steps of a plan can change, for example because it has a PID."""
+    outline: str = ""
+    """See `Operation.outline`."""
 
     @property
     def summary(self) -> str:
@@ -150,11 +152,12 @@ class Manager:
     def _signal(self, action: HostAction, pid: int | None, *, root: bool = True) -> Control:
         name = "KILL" if action is HostAction.KILL else "TERM"
         command = HostCommand(self.host.shell, ["kill", f"-{name}", str(pid)], root)
-        return Control(command, f"send SIG{name} to etcd" + (f" (pid {pid})" if pid else ""))
+        outline = f"send SIG{name} to etcd"
+        return Control(command, f"{outline} (pid {pid})" if pid else outline, outline)
 
     def operation(self, control: Control, perform: Callable[[], str]) -> Operation:
         known = () if control.prose else (control.command,)
-        return self.host.shell.operation(control.summary, perform, *known)
+        return self.host.shell.operation(control.summary, perform, *known, outline=control.outline)
 
     def plan_start(self, perform: Callable[[], str], pid: int | None) -> Operation:
         control = self.command(HostAction.START, pid)

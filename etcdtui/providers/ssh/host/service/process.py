@@ -246,16 +246,16 @@ def _start_process(host: Host) -> Control:
     check = _start_check(host)
     command = replace(check, argv=[*check.argv, *script(_LAUNCH)], stdin=stdin)
 
-    prose = f"start `{masked_line(etcd_argv, detected.env)}`"
+    how = ""
     if detected.cwd and not (detected.data_dir.startswith("/") and etcd_argv[0].startswith("/")):
-        prose += f" in {detected.cwd}"
+        how += f" in {detected.cwd}"
     if command.root:
-        prose += f" as UID {detected.uid}"
+        how += f" as UID {detected.uid}"
     log, spare = _next_logs(host)
-    prose += f", with its output in {log}"
+    how += f", with its output in {log}"
     if spare:
-        prose += f" (if that is not writable, in {spare})"
-    return Control(command, prose)
+        how += f" (if that is not writable, in {spare})"
+    return Control(command, f"start `{masked_line(etcd_argv, detected.env)}`{how}", f"start etcd{how}")
 
 
 def _start_check(host: Host) -> HostCommand:

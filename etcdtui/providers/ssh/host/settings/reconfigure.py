@@ -23,7 +23,7 @@ from etcdtui.providers.ssh.host.settings import sources as settings
 from etcdtui.providers.ssh.host.settings.changes import change_settings
 from etcdtui.providers.ssh.host.settings.pod_probes import describe_moved_probes
 from etcdtui.providers.ssh.host.settings.source import COMMAND_LINE, SettingsSource
-from etcdtui.suggestions import KUBEADM_ADMIN
+from etcdtui.suggestions import KUBEADM_ADMIN, Command
 
 _MANAGED = re.compile(r"^\s*[#;].*?\b(ansible|puppet|chef|salt(?:stack)?)\b", re.IGNORECASE | re.MULTILINE)
 
@@ -128,7 +128,10 @@ def remarks(edits: Sequence[FileEdit]) -> tuple[Note, ...]:
     notes = []
     for edit in edits:
         if edit.path == COMMAND_LINE:
-            notes.append("etcd was started manually: update the command or script that you start it with")
+            notes.append(
+                "etcd was started manually: make the same changes in the command or script that you start it "
+                f"with; afterwards, {Command('settings')} lists the new values"
+            )
         elif "kubeadm" in edit.before or (edit.needs_stop and "tier: control-plane" in edit.before):
             command = KUBEADM_ADMIN.line("edit", "configmap", "kubeadm-config", namespace="kube-system")
             notes.append(

@@ -9,6 +9,7 @@ from etcdtui.errors import GuardRefused
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
+from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from etcdtui.providers.ssh.host.service.control import ServiceControl
 from etcdtui.providers.ssh.host.service.process import PlainProcess
 
@@ -37,3 +38,14 @@ def test_masked_unit_is_not_stopped_for_a_restart():
 def test_stopped_process_of_root_keeps_its_account(uid, account):
     host = mock.Mock(etcd=DetectedService(ServiceManager.PROCESS, uid=uid))
     assert PlainProcess(host).definition(ProbeResult()).account == account
+
+
+def test_outlines_of_a_process_have_no_pid_and_no_command_line():
+    etcd = DetectedService(
+        ServiceManager.PROCESS, argv=("./etcd", "--name=n1"), cwd="/srv", log_file="/srv/log"
+    )
+    host = mock.Mock(etcd=etcd, configured=SshHost())
+    start, stop = (PlainProcess(host).command(action, 7) for action in (HostAction.START, HostAction.STOP))
+    assert (stop.summary, stop.outline) == ("send SIGTERM to etcd (pid 7)", "send SIGTERM to etcd")
+    assert start.summary == "start `./etcd --name=n1` in /srv, with its output in /srv/log"
+    assert start.outline == "start etcd in /srv, with its output in /srv/log"
