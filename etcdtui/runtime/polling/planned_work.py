@@ -19,6 +19,7 @@ from etcdtui.model.state.quorum import is_healthy_voter, is_responding, voters_a
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.members import NodeDecommissioned, SetSize
 from etcdtui.ops.arguments.nodes import KillNode
+from etcdtui.ops.arguments.reboot import RunCommand
 from etcdtui.ops.engine.plan import Outcome, Step
 from etcdtui.ops.engine.records.store import PlanStore, StoredPlan
 
@@ -47,6 +48,8 @@ class PlannedCause(NamedTuple):
     restarts: bool = False
     """Whether the step first stops the running process."""
     done: bool = False
+    may_keep_running: bool = False
+    """Whether the step usually leaves the process alone, so that it explains only an actual outage."""
 
 
 @dataclass
@@ -199,7 +202,8 @@ class PlannedWork:
         is_learner = cause.activity is Activity.STARTING and row.state is State.LEARNER
         healthy = is_new and (is_learner or is_healthy_voter(state, row))
         seen.over |= failed or (healthy and is_current)
-        return None if seen.over or healthy else cause.activity
+        keeps_running = cause.may_keep_running and not (seen.went_down or run_state.has_ended)
+        return None if seen.over or healthy or keeps_running else cause.activity
 
     def _no_other_failure(self, state: ClusterState) -> bool:
         """Return whether the activities explain all members that do not respond, and a missing leader."""
@@ -289,6 +293,11 @@ def _begun(entry: StoredPlan) -> Iterator[tuple[Step, PlannedCause]]:
             continue
         if step.has(Trait.STOPS | Trait.NEEDS_MEMBER_DATA) or step.awaits(NodeDecommissioned):
             yield step, PlannedCause((entry.id, index), Activity.STOPPING)
+        elif isinstance(step.args, RunCommand):
+            # Without a verification, the member was unhealthy before, and the step does not bring it back.
+            if step.verify is not None:
+                cause = PlannedCause((entry.id, index), Activity.STARTING, starts=True, restarts=True)
+                yield step, cause._replace(done=state.mark == "done", may_keep_running=True)
         elif step.has(Trait.STARTS | Trait.RESTARTS | Trait.JOINS):
             activity = Activity.JOINING if step.has(Trait.JOINS) else Activity.STARTING
             starts = step.has(Trait.STARTS | Trait.RESTARTS) or isinstance(step.args, SetSize)

@@ -13,6 +13,8 @@ from etcdtui.model.findings import findings
 from etcdtui.model.findings.resolution import missing_voters
 from etcdtui.model.state.events import Event, Severity, between
 from etcdtui.model.views.fleet import FleetCondition, summarize
+from etcdtui.ops.arguments.base import CheckArgs
+from etcdtui.ops.arguments.nodes import MemberHealthy
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
 from etcdtui.ops.engine.records.store import PlanStore, StepStatus
 from etcdtui.ops.engine.running.progress import StepPhase
@@ -38,7 +40,13 @@ class Watched:
     """A stored plan, and polls of its cluster one second apart."""
 
     def __init__(
-        self, directory: Path, *steps: str, cluster: int = build.CLUSTER, action: str = "x", **args: str
+        self,
+        directory: Path,
+        *steps: str,
+        cluster: int = build.CLUSTER,
+        action: str = "x",
+        verify: CheckArgs | None = None,
+        **args: str,
     ) -> None:
         parts = (step.partition(" ") for step in steps)
         plan = Plan(
@@ -47,7 +55,7 @@ class Watched:
             "x",
             "demo",
             cluster,
-            tuple(Step(step_args(verb, node=n, **args), "", "") for verb, _, n in parts),
+            tuple(Step(step_args(verb, node=n, **args), "", "", verify=verify) for verb, _, n in parts),
         )
         self.file = PlanStore(directory).begin(plan, "demo", "local")
         self.work = PlannedWork(directory)
@@ -136,6 +144,22 @@ def test_settings_change_explains_only_its_own_restart(
     watched.begin(0)
     watched.poll("uuu")
     assert [watched.poll(nodes).as_planned for nodes in ("uus", "uur")] == [is_planned] * 2
+
+
+def test_member_is_not_starting_during_a_command_until_that_restarts_it(tmp_path: Path) -> None:
+    watched = Watched(tmp_path, "host.run n3", verify=MemberHealthy("n3", 3))
+    watched.begin(0)
+    polls = [watched.poll(nodes) for nodes in ("uuu", "uuu", "uus", "uur", "uuu")]
+    states = [poll.rows[2].state_text[2:] for poll in polls]
+    assert states == ["follower", "follower", "starting", "starting", "follower"]
+    assert "starting" not in header(polls[1])
+    assert not any(map(problems, polls))
+
+
+def test_command_does_not_explain_a_member_that_was_down_before(tmp_path: Path) -> None:
+    watched = Watched(tmp_path, "host.run n3")
+    watched.begin(0)
+    assert "n3 is down" in problems(watched.poll("uus"))
 
 
 def test_start_that_fails_between_two_polls_is_a_failure(tmp_path: Path) -> None:
