@@ -82,7 +82,7 @@ def plan_reboot(request: Request) -> Plan:
         if number == 0 or len(members) > 1:
             steps = list(with_guard(steps, loss(_pairs(members), "rebooting")))
 
-    names = name_list(node.name for _, node in rolling.pairs)
+    names = ", ".join(sanitize(node.name) for _, node in rolling.pairs)
     names += ", one at a time" if len(hosts) > 1 else ""
     return make_plan(
         request,

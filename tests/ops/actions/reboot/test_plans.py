@@ -96,6 +96,7 @@ def test_each_host_is_patched_while_it_serves_and_the_leader_comes_last():
     plan = planned(Hosts(), run="dnf -y upgrade")
     turn = "run {0}, stop {0}, reboot {0}, start {0}".format
     assert outline(plan.steps) == f"{turn('n2')}, {turn('n3')}, move 2, {turn('n1')}"
+    assert plan.title == "patch and reboot n2, n3, n1, one at a time"
     assert plan.steps[4].verify == CaughtUp("n2", 2)
     assert not refusals(plan, simple(3))
     assert Plan.from_json(plan.to_json()) == plan
