@@ -407,7 +407,7 @@ class AppActions(Console):
         offer = self._offers.of(command)
         words, action = (offer.words, offer.action) if offer else ((), None)
         text = purpose or (action.help if action else "")
-        return Command(sanitize(label + " ".join(words)), partial(self.follow, command), sanitize(text))
+        return Command(sanitize(label + shlex.join(words)), partial(self.follow, command), sanitize(text))
 
     def _other_entries(self, text: str) -> list[Command]:
         """Return palette entries for an input that names no entry."""

@@ -141,6 +141,13 @@ async def test_refusal_suggests_a_palette_entry_with_its_options() -> None:
         assert app.screen.query_one("#field-0").value == "7"  # type: ignore[attr-defined]
 
 
+async def test_palette_quotes_an_argument_with_spaces() -> None:
+    async with console(ScriptedSession(healthy())) as (app, pilot):
+        await pilot.press("colon", *"scale '7 8'")
+        await shows(app, pilot, "Enter: run")
+        assert [entry.title for entry in app.screen._shown] == ["scale '7 8'"]  # type: ignore[attr-defined]
+
+
 @pytest.mark.slow
 async def test_palette_opens_from_a_list_and_explains_unknown_names() -> None:
     async with console(ScriptedSession(healthy())) as (app, pilot):
