@@ -164,7 +164,7 @@ def test_encrypted_snapshot_with_users_an_alarm_and_a_compaction(tmp_path, versi
 
     done = cli("snapshot", "verify", str(file), "--boot", f"--identity={tmp_path}/key")
     assert done.returncode == 0, done.stderr
-    assert f"into etcd {version}." in done.stdout
+    assert f"into a temporary etcd {version}." in done.stdout
     assert "4 keys at revision 5; their number and hash match" in done.stdout
     assert not list((tmp_path / "cache").glob("**/*.db"))
 

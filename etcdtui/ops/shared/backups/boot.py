@@ -45,7 +45,7 @@ class BootProof(NamedTuple):
         }
         verdict = verdicts.get(self.compared, "no record has their number or hash")
         return sanitize(
-            f"restored into etcd {self.version} on {self.where}, which served {served}; {verdict}"
+            f"restored into a temporary etcd {self.version} on {self.where}, which served {served}; {verdict}"
         )
 
 
@@ -65,7 +65,7 @@ def verify_by_boot(
             version = record.version if record and minor_version(record.version) else stored_version
             site = _local_site(version) or _node_site(version, open_nodes, stack)
             size = path.stat().st_size
-            report_progress(f"restoring {si_bytes(size)} into etcd {site.version} on {site.name}")
+            report_progress(f"restoring {si_bytes(size)} into a temporary etcd {site.version} on {site.name}")
             booted = boot(site, blocks(path), size, revision)
     except BootFailed as error:
         raise SnapshotError(f"{location}: {error.message}", _USE_ANOTHER) from None

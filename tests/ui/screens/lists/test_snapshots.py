@@ -55,7 +55,7 @@ async def test_snapshot_is_browsed_compared_and_restored_without_a_path(tmp_path
         await pilot.press("v")
         await shows(app, pilot, "✔ just now", "SHA-256 verified")
         await pilot.press("b")
-        await shows(app, pilot, "✔ restores", "restored into etcd")
+        await shows(app, pilot, "✔ restores", "restored into a temporary etcd")
 
         await pilot.press("enter")
         await shows(app, pilot, "/app/", "2 keys")
