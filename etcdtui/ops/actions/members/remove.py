@@ -136,7 +136,7 @@ def _removal_sentences(
             if target is not None
             else f"{name} is the leader and no other voter can take over"
         )
-    consequences.append(routine("the node can rejoin only as a new member with an empty data directory"))
+    consequences.append(routine(f"{name} can rejoin only as a new member with an empty data directory"))
     consequences += members_steps.node_fate(provider, row)
     return tuple(consequences)
 
