@@ -226,4 +226,5 @@ def two_accounts(hosts):
     config.write_text(config.read_text().replace("2222", "2223"))
     done = bob("audit", *target)
     assert done.returncode == 6
+    assert "CLUSTER" not in done.stdout and "CLUSTER" in bob("audit").stdout
     assert "move-leader" in done.stdout and "other accounts are missing" in done.stderr

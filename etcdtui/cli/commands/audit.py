@@ -3,6 +3,7 @@
 import argparse
 from collections import deque
 from collections.abc import Mapping
+from itertools import compress
 from typing import Any
 
 from etcdtui import exit_codes, paths
@@ -48,7 +49,10 @@ def audit(args: argparse.Namespace) -> int:
         print_json(records)
     elif records:
         max_call = _MAX_CALL if is_for_terminal(args) and not args.wide else 0
-        print_table(args, _HEADINGS, (_cells(record, max_call) for record in records))
+        # A selected cluster may be named after one of its hosts, which would read as the target of each plan.
+        shown = [heading.title != "cluster" or not has_selector(args) for heading in _HEADINGS]
+        rows = (list(compress(_cells(record, max_call), shown)) for record in records)
+        print_table(args, list(compress(_HEADINGS, shown)), rows)
     else:
         print(nothing)
     return exit_codes.WARNINGS if team.is_unread else exit_codes.DONE
