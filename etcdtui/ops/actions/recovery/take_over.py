@@ -108,7 +108,8 @@ def plan_take_over(request: Request) -> Plan:
     if record is None and may_have_lost_record and request.state.leader_id is None:
         record = _record_from_archives(request)
     if record is None:
-        if unread := unread_operations(request.provider, request.state):
+        unread = unread_operations(request.provider, request.state)
+        if unread is not None and unread.has_failed:
             text = f"the records of operations could not be read: {unread.reason}"
             raise ProviderError(sanitize(text, 400))
         raise AlreadyDone(f"{sanitize(request.state.name)}: the nodes record no unfinished operation")

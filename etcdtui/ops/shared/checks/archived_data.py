@@ -33,17 +33,22 @@ def unfinished_rebuild(request: Request) -> Refusal | None:
 
 
 def unread_operations(provider: Provider, state: ClusterState) -> Unknown | None:
-    """Return a reason if no host's record of unfinished operations could be read. One would be enough."""
+    """Return a reason if no host's record of unfinished operations could be read. One would be enough.
 
-    def failure(node: Node) -> Unknown | None:
+    It `has_failed` only if the read should have worked on every host.
+    """
+    if not has_hosts(provider):
+        return None
+
+    reasons = []
+    for node in state.nodes:
         if node.run_state is RunState.UNKNOWN:
-            return Unknown(node.detail, has_failed=True)
-        return (
-            node.unread_operations if node.unread_operations and node.unread_operations.has_failed else None
-        )
-
-    failures = list(map(failure, state.nodes)) if has_hosts(provider) else []
-    return failures[0] if failures and all(failures) else None
+            reasons.append(Unknown(node.detail, has_failed=True))
+        elif node.unread_operations is not None:
+            reasons.append(node.unread_operations)
+        else:
+            return None
+    return min(reasons, key=lambda reason: reason.has_failed, default=None)
 
 
 def _may_have_archives(request: Request, archive_id: str) -> bool:

@@ -8,8 +8,10 @@ from etcdtui.ops.arguments.members import UpdatePeerUrls
 from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.recovery import ArchiveData, CopyData
 from etcdtui.ops.engine.answers import Lift, Refusal
+from etcdtui.ops.engine.assurances import Assurance, Stake
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.engine.preconditions import Answers, Facts, Moment, required
+from etcdtui.ops.engine.stakes import nodes_at_stake
 from etcdtui.ops.shared.checks.archived_data import unread_operations
 from etcdtui.providers.capabilities import has_member_scripts
 
@@ -59,8 +61,7 @@ def check_records_readable(facts: Facts) -> Answers:
     """
     if not depends_on_data(facts.plan):
         return
-    if facts.state.leader_id is None and (unread := unread_operations(facts.provider, facts.state)):
-        yield required(unread.about("whether an operation is unfinished"))
+    yield from _check_operations_read(facts)
     if not facts.unreadable_records:
         return
 
@@ -71,3 +72,16 @@ def check_records_readable(facts: Facts) -> Answers:
         yield warning(text)
     else:
         yield Refusal(text, Lift.WAIVER)
+
+
+def _check_operations_read(facts: Facts) -> Answers:
+    """Without a leader, the newest data may be in the archives of an operation that only its record shows."""
+    state = facts.state
+    if state.leader_id is not None or (unread := unread_operations(facts.provider, state)) is None:
+        return
+
+    question = unread.about("whether an operation is unfinished")
+    if unread.has_failed:
+        yield required(question)
+    for node in nodes_at_stake(facts.steps, Stake.START, state):
+        yield Assurance(Stake.START, node, question)
