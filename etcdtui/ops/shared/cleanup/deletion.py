@@ -28,6 +28,7 @@ from etcdtui.ops.shared.copies.retirement import (
 from etcdtui.ops.shared.copies.volumes import compare_volume
 from etcdtui.ops.shared.statefulset.volume_loss import may_have_archives
 from etcdtui.providers.leftovers.directory_search import or_unread
+from etcdtui.tasks import parallel
 
 _LACKS = "that the cluster lacks"
 _MAKE_SEARCHABLE = "set helper_image to an image with a shell (busybox), or bring a lost machine back"
@@ -50,7 +51,10 @@ def check_deletions(facts: Facts) -> Answers:
     if facts.may_read_data:
         pods += pods_losing_volumes(facts)
 
-    losses = {archive: _loss_with(archive, facts) for archive in _selected_archives(selected, facts)}
+    archives = _selected_archives(selected, facts)
+    with facts.reader(CopyReader).holding(archives):
+        losses = {archive: _loss_with(archive, facts) for archive in archives}
+
     volumes: dict[str, Comparison] = {}
     unsearched: list[Discarded] = []
     for pod in pods:
@@ -110,9 +114,11 @@ def _selected_archives(selected: Sequence[Leftover], facts: Facts) -> list[Lefto
     """A plan stores only the paths, and the data may have changed since its review."""
     archives = [leftover for leftover in selected if leftover.data_dir]
 
+    def search(node: str) -> Survey | Unknown:
+        return attempt(partial(leftovers_of(facts.provider).find, node))
+
     current: dict[tuple[str, str], Leftover] = {}
-    for node in by_node(archives):
-        found = attempt(partial(leftovers_of(facts.provider).find, node))
+    for found in parallel("leftovers", search, by_node(archives)):
         if isinstance(found, Unknown):
             continue
         for leftover in found.leftovers:

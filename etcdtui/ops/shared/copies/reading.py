@@ -10,7 +10,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NodeError, NotOffered
 from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.model.copies import Comparison, Proof, Side
-from etcdtui.model.leftovers import Leftover
+from etcdtui.model.leftovers import Leftover, by_node
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.arguments.maintenance import PROBE
 from etcdtui.ops.shared.copies.comparison import Effort, compare, own_writes
@@ -85,8 +85,11 @@ class CopyReader:
                 self._held_files[leftover.id] = stack.enter_context(self._open_archive(leftover))
                 return self._read_archive(leftover)
 
-            copies = parallel("archives", lambda leftover: attempt(partial(hold, leftover)), leftovers)
-            self._held_copies.update(zip((leftover.id for leftover in leftovers), copies, strict=True))
+            def hold_each(archives: Sequence[Leftover]) -> dict[str, DataCopy | Unknown]:
+                return {archive.id: attempt(partial(hold, archive)) for archive in archives}
+
+            for copies in parallel("archives", hold_each, by_node(leftovers).values()):
+                self._held_copies.update(copies)
             yield
 
     def _read_archive(self, leftover: Leftover) -> DataCopy | Unknown:

@@ -2,8 +2,9 @@
 
 import threading
 import time
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import AbstractContextManager
+from contextlib import AbstractContextManager, contextmanager
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -90,6 +91,7 @@ class KubeProviderBase(LoggedIn):
         """The pods that etcdtui stopped most recently."""
         self.review_helpers: dict[str, str] = {}
         """By name, the UIDs of the helper pods that this console has created since its last plan finished."""
+        self._helper_uses = Counter[str]()
         self.rejects_halts = False
         """Whether a review has found that a pod's image name may not be made invalid."""
         self.failures: dict[str, tuple[str, str]] = {}
@@ -419,6 +421,20 @@ class KubeProviderBase(LoggedIn):
             f"{reader.core}/pods", {"labelSelector": f"{HELPER_POD_LABEL}={reader.name}"}
         )
         return {pod["metadata"]["name"]: pod for pod in response["items"]}
+
+    @contextmanager
+    def using_helper(self, name: str) -> Iterator[None]:
+        """Delete a helper pod when its last user has ended. Raises ProviderError."""
+        with self._lock:
+            self._helper_uses[name] += 1
+        try:
+            yield
+        finally:
+            with self._lock:
+                self._helper_uses[name] -= 1
+                is_last = not self._helper_uses[name]
+            if is_last:
+                self.delete_helpers(name, wait=False)
 
     def delete_helpers(self, name: str, *, wait: bool = True) -> None:
         """Delete the named helper pod; see `delete_helpers_if`."""

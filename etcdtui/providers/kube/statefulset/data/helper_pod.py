@@ -437,10 +437,8 @@ class HelperPods:
                 mounts = container["volumeMounts"]
                 container["volumeMounts"] = [{**mount, "readOnly": mount in place.mounts} for mount in mounts]
         helper = self._start(manifest, node, place)
-        try:
+        with self._client.using_helper(helper.pod):
             yield helper
-        finally:
-            self._client.delete_helpers(helper.pod, wait=False)
 
     def _start(self, manifest: JsonView, node: str, place: DataPlace) -> Helper:
         name = manifest["metadata"]["name"]
