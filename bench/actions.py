@@ -177,7 +177,8 @@ def space(cluster: Cluster) -> None:
 def settings(cluster: Cluster) -> None:
     cluster.act("settings", "set", "max-txn-ops=256")
     cluster.act("settings", "unset", "max-txn-ops")
-    cluster.act("harden")
+    if not cluster.has_pods:
+        cluster.act("harden")
 
 
 def access(cluster: Cluster) -> None:
