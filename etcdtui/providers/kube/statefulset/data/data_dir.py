@@ -118,7 +118,7 @@ _READ_TOKEN = Script(DATA, f'cat -- "$data/member/{TOKEN}" 2>/dev/null || :', ne
 _MAKE_EMPTY = Script('rm -rf -- "$1"; mkdir -p -- "${1:?}/member/snap" "$1/member/wal"', needs="mkdir rm")
 _SHARE = Script('chmod -R a+rwX -- "$1"', needs="chmod")
 _DELETE = Script('rm -rf -- "$1"', needs="rm")
-_SIZE = Script('[ ! -e "$1" ] || wc -c <"$1"', needs="wc")
+_SIZE = Script('[ ! -e "$1" ] || stat -L -c %s -- "$1"', needs="stat")
 _CHECK_COMMANDS = Script(
     'for each in "$@"; do command -v "$each" >/dev/null || { echo "there is no $each" >&2; exit 1; }; done'
 )

@@ -79,9 +79,10 @@ FENCE_VOLUME = Script(
 _FENCE_NEW = Script(IS_FENCE, FENCE_VOLUME, 'fence_volume "$1" "$1" "$2"')
 _EXIT = Script('exit "$1"')
 _PUT = Script(
-    'umask 022; head -c "$1" >"$2.part" && [ "$(wc -c <"$2.part")" -eq "$1" ] && mv "$2.part" "$2"',
-    needs="head mv wc",
+    'umask 022; head -c "$1" >"$2.part" && [ "$(stat -c %s "$2.part")" -eq "$1" ] && mv "$2.part" "$2"',
+    needs="head mv stat",
 )
+"""The size comes from stat, because BusyBox's wc reads the whole file."""
 _DIGEST = Script('[ ! -e "$1" ] || sha256sum -- "$1"', needs="sha256sum")
 _IDLE = Script(f"trap 'exit 0' TERM; sleep {HELPER_POD_TTL} & wait", needs="sleep")
 IDLE_COMMAND = ("sh", "-c", str(_IDLE))
