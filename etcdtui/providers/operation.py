@@ -61,6 +61,13 @@ class Operation:
     outline: str = field(default="", kw_only=True)
     """`summary` without its process ID or command line, which a plan can change. Empty if it has neither."""
 
+    def after_edit(self) -> Operation:
+        """Return it for a step that edits or restarts its node first, and so changes what `summary` names."""
+        if self.start is not None and self.start.is_proposal:
+            # The operator has never seen a proposed command, so it stays in the review.
+            return replace(self, summary=f"{self.summary}, after applying this plan's changes to it")
+        return replace(self, summary=self.outline or self.summary)
+
     def unchecked(self) -> Operation:
         """Return it without `check`, for a step that depends on what earlier steps of its plan will do."""
         return replace(self, check=lambda: None)

@@ -137,8 +137,9 @@ def with_current_starts(plan: Plan, provider: Provider, earlier: Sequence[Step] 
 
     def reviewed(step: Step) -> Step:
         step = update(step)
-        operation = start_of(step.node) if step.node in edited and _starts_node(step) else None
-        return step if operation is None else _without_old_command(step, operation)
+        follows_edit = step.node in edited and isinstance(step.args, StartNode)
+        start = start_of(step.node) if follows_edit else None
+        return replace(step, call=start.after_edit().summary) if start and start.outline else step
 
     steps = []
     for step in plan.steps:
@@ -148,17 +149,6 @@ def with_current_starts(plan: Plan, provider: Provider, earlier: Sequence[Step] 
         undo = step.undo if step.undo is None or plan.mode.continues else reviewed(step.undo)
         steps.append(replace(reviewed(step), undo=undo))
     return replace(plan, steps=tuple(steps), notes=tuple(dict.fromkeys((*notes, *plan.notes))))
-
-
-def _without_old_command(step: Step, start: Operation) -> Step:
-    """Reword a start that follows an edit of its node's settings, and so runs another command than now."""
-    if not start.outline:
-        return step
-
-    # The operator has never seen a proposed command, so it stays in the review.
-    is_proposal = start.start is not None and start.start.is_proposal
-    text = f"{start.summary}, after applying this plan's changes to it" if is_proposal else start.outline
-    return step if text in step.call else replace(step, call=step.call.replace(start.summary, text))
 
 
 def _notes_on_stored(step: Step, now: StartMethod, steps: Sequence[Step]) -> Iterator[Note]:

@@ -63,9 +63,7 @@ class HostPlanner:
     ) -> tuple[list[Operation], list[Operation]]:
         """Return the calls of `restart_with_edit` before and after the edit."""
         lifecycle = lifecycle_of(self.provider)
-        # A plan may restart a node several times, and an undo finds another process too.
-        stopping = lifecycle.plan_stop(name)
-        return [replace(stopping, summary=stopping.outline or stopping.summary)], [lifecycle.plan_start(name)]
+        return [lifecycle.plan_stop(name).after_edit()], [lifecycle.plan_start(name).after_edit()]
 
     def restart_with_edit(
         self, context: Context, name: str, edit: Callable[[], StepResult], /
