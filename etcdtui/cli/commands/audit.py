@@ -19,10 +19,11 @@ from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.runtime.monitoring.audited_work import Line, with_team_plans
 from etcdtui.runtime.team_history import TeamPlans
 
+_CLUSTER = Heading("cluster")
 _HEADINGS = (
     Heading("time"),
     Heading("user", 1),
-    Heading("cluster"),
+    _CLUSTER,
     Heading("action"),
     Heading("step", 1),
     Heading("phase"),
@@ -50,7 +51,7 @@ def audit(args: argparse.Namespace) -> int:
     elif records:
         max_call = _MAX_CALL if is_for_terminal(args) and not args.wide else 0
         # A selected cluster may be named after one of its hosts, which would read as the target of each plan.
-        shown = [heading.title != "cluster" or not has_selector(args) for heading in _HEADINGS]
+        shown = [heading is not _CLUSTER or not has_selector(args) for heading in _HEADINGS]
         rows = (list(compress(_cells(record, max_call), shown)) for record in records)
         print_table(args, list(compress(_HEADINGS, shown)), rows)
     else:
