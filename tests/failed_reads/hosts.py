@@ -418,7 +418,7 @@ def archives(hosts: Hosts) -> Iterator[Situation]:
     yield Situation(
         "a colleague's restore was interrupted",
         safe=("take-over",),
-        unsafe=("start-all", "cleanup remove=archive"),
+        unsafe=("start-all", "start-node n1", "cleanup remove=archive"),
     )
 
 

@@ -35,6 +35,7 @@ from etcdtui.ops.engine.node_text import node_detail
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.safety.transition import is_down
+from etcdtui.ops.shared.checks.archived_data import require_finished
 from etcdtui.ops.shared.nodes import pods
 from etcdtui.ops.shared.nodes.data_checks import awaits_kubelet, check_start, check_votes
 from etcdtui.ops.shared.nodes.own_etcd import require_own_etcd
@@ -166,6 +167,9 @@ def plan_start_node(request: Request) -> Plan:
 
     check = check_start(provider, state, node.name)
     check = check_votes(provider, state, check)
+    if check.held is not None and check.held.empty and not check.problem:
+        require_finished(request)
+
     start = start_step(provider, row, node, guard=not is_half_started)
     if node.is_restarting and not is_half_started:
         # In a restart loop, processes come and go between the review and the step.
