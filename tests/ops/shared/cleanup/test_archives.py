@@ -46,6 +46,9 @@ class Reader:
     def archive(self, _leftover):
         return SimpleNamespace(copy=COMPACTED)
 
+    def holding(self, _leftovers):
+        return contextlib.nullcontext()
+
     def serving(self):
         leader = SimpleNamespace(copy=DataCopy(StoredData("")), status=lambda: self.state.answers[0])
         return contextlib.nullcontext(leader if self.state.answers else Unknown("no leader"))

@@ -104,6 +104,9 @@ class Evidence:
     def archive(self, leftover):
         return Directory(leftover.node, DATA, None)
 
+    def holding(self, _leftovers):
+        return contextlib.nullcontext()
+
     def serving(self):
         return contextlib.nullcontext(SimpleNamespace(copy=DATA, status=lambda: LEADER))
 
