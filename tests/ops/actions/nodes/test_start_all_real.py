@@ -13,11 +13,14 @@ pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 
 
 def start_all(hosts, peers):
-    for n, address in enumerate(ADDRESSES if peers == "none" else (), 1):
+    # The search for a member's data also finds that of other tests, and tells them apart by their peer URLs.
+    port = 2480 if peers == "none" else 2481
+    for n, address in enumerate(ADDRESSES, 1):
         file = hosts.root / f"n{n}.yaml"
-        file.write_text(
-            re.sub("initial-cluster: .*", f"initial-cluster: n{n}=http://{address}:2380", file.read_text())
-        )
+        settings = file.read_text()
+        if peers == "none":
+            settings = re.sub("initial-cluster: .*", f"initial-cluster: n{n}=http://{address}:2380", settings)
+        file.write_text(settings.replace(":2380", f":{port}"))
 
     hosts.configure("all", ADDRESSES)
     argv = [sys.executable, "-m", "etcdtui", "start-all", *hosts.target("all"), "--yes"]
