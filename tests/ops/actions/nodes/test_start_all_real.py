@@ -13,7 +13,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 
 
 def start_all(hosts, peers):
-    # The search for a member's data also finds that of other tests, and tells them apart by their peer URLs.
+    # The search for a member's data also finds the data of other tests, unless their peer URLs differ.
     port = 2480 if peers == "none" else 2481
     for n, address in enumerate(ADDRESSES, 1):
         file = hosts.root / f"n{n}.yaml"
