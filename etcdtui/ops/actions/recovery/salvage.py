@@ -123,7 +123,7 @@ def _plan_stop(request: Request, pairs: tuple[Pair, ...], needed: SalvageNeeded)
 
     notes = (
         # The assurances cover only the stops, and not the rebuild that they are for.
-        warning("not checked: a second review follows, which shows what can be saved", topic=Topic.LOSS),
+        warning("not checked: a second review follows, which shows the recoverable data", topic=Topic.LOSS),
         "the data cannot be read while a pod uses it or etcd accepts writes; no data is changed",
         suggestion("review the second plan of the salvage, which lists the recoverable data"),
     )

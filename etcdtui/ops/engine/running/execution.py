@@ -163,7 +163,7 @@ class Execution:
             raise PlanStopped(Outcome.FAILED, cause, final=refusal.final, described=end.described) from None
 
     def _earlier_work(self, step: Step) -> str:
-        """Describe what may have happened before a step raised FactsChanged, apart from earlier steps."""
+        """Describe any work that was done before a step raised FactsChanged, apart from earlier steps."""
         if not isinstance(step.args, ONLY_PROCESSES):
             return "the first attempt may have done a part of the step"
         if self._ahead and not self._run.index:
