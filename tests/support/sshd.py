@@ -90,6 +90,11 @@ class Sshd:
         """The server's log since its last start."""
         return (self.root / "log").read_text()
 
+    def has_logged(self, text: str, times: int) -> bool:
+        """Wait for that many lines, and return whether there are no more. sshd logs after it has replied."""
+        wait_until(lambda: self.log.count(text) >= times, lambda: f"{times} times {text!r} in {self.log}")
+        return self.log.count(text) == times
+
     @property
     def known_hosts_line(self) -> str:
         public = (self.root / "host_key.pub").read_text().split()

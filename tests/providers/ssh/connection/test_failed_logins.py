@@ -82,7 +82,7 @@ def test_key_that_is_rejected_on_a_reconnect_is_offered_once(servers, opened, tm
     servers[at].authorized_keys.write_text("")
     servers[at].drop()
     wait_for_refusal([link])
-    assert servers[at].log.count("Failed ") == 1
+    assert servers[at].has_logged("Failed ", 1)
     servers[at].authorize(tmp_path / "id")
     provider.connect_now()
     wait_until(lambda: link.status is Status.UP)
@@ -92,7 +92,7 @@ def test_key_that_is_rejected_on_a_reconnect_is_offered_once(servers, opened, tm
 def test_hosts_and_profiles_share_a_failure_at_their_jump_host(servers, opened, route):
     servers[0].authorized_keys.write_text("")
     wait_for_refusal([link for name in "xy" for link in opened(route, ("a", "b"), name=name)[1]])
-    assert servers[0].log.count("Failed ") == 1
+    assert servers[0].has_logged("Failed ", 1)
 
 
 PASSWORDS = "Match all\nPasswordAuthentication yes"
@@ -116,7 +116,7 @@ def test_retries_are_shared_and_their_intervals_grow(servers, opened, monkeypatc
     servers[0].authorized_keys.write_text("")
     links = [link for name in "xy" for link in opened("ProxyJump gate", name=name)[1]]
     wait_until(lambda: all("after 60 min" in link.why() for link in links))
-    assert servers[0].log.count("Failed ") == 3
+    assert servers[0].has_logged("Failed ", 3)
 
 
 @pytest.mark.parametrize("route", ["ProxyJump gate", PROXY])
@@ -131,7 +131,7 @@ def test_password_is_never_retried(servers, opened, monkeypatch, route, has_askp
     # The password that a ProxyCommand gets from SSH_ASKPASS is invisible, so its keys are retried.
     ending = "after 60 min" if has_askpass and route == PROXY else "not retried automatically"
     wait_until(lambda: ending in link.why())
-    assert servers[0].log.count("Failed password") == 1
+    assert servers[0].has_logged("Failed password", 1)
 
 
 def test_login_with_a_second_factor_is_left_to_the_operator(servers, opened, monkeypatch):
@@ -154,7 +154,7 @@ def test_disconnect_after_the_only_key_is_a_failed_login(servers, opened):
     servers[1].authorized_keys.write_text("")
     restart(servers[1], "MaxAuthTries 1")
     wait_for_refusal(opened()[1])
-    assert servers[1].log.count("Failed ") == 1
+    assert servers[1].has_logged("Failed ", 1)
 
 
 def test_booting_host_is_retried(servers, opened, tmp_path):
@@ -171,14 +171,14 @@ def test_booting_host_is_retried(servers, opened, tmp_path):
 def test_silent_proxy_command_is_not_run_again(servers, opened):
     servers[0].authorized_keys.write_text("")
     wait_for_refusal(opened(f"{PROXY} 2>/dev/null")[1])
-    assert servers[0].log.count("Failed ") == 1
+    assert servers[0].has_logged("Failed ", 1)
 
 
 @pytest.mark.parametrize(("answer", "failures"), [(None, 0), ("wrong", 3)])
 def test_proxy_command_sends_only_passwords_that_were_typed(servers, opened, answer, failures):
     restart(servers[0], "Match all\nPasswordAuthentication yes\nPubkeyAuthentication no")
     wait_for_refusal(opened(PROXY, ("a", "b"), person := Person(answer), gate="User no-such-user")[1])
-    assert servers[0].log.count("Failed ") == failures
+    assert servers[0].has_logged("Failed ", failures)
     assert len(person.asked) == max(1, failures)
 
 

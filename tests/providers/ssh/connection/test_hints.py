@@ -125,8 +125,8 @@ def test_later_login_offers_only_the_key_that_worked(server, tmp_path):
     server.authorize(second)
     for logins in (1, 2):
         with logged_in(profile):
-            assert server.log.count("Accepted publickey") == logins
-            assert server.log.count("Failed publickey") == 1
+            assert server.has_logged("Accepted publickey", logins)
+            assert server.has_logged("Failed publickey", 1)
 
 
 def test_revoked_key_does_not_use_up_the_attempts_of_the_login(server, tmp_path):
@@ -136,13 +136,13 @@ def test_revoked_key_does_not_use_up_the_attempts_of_the_login(server, tmp_path)
         server.authorized_keys.write_text("")
         server.authorize(key)
         with logged_in(profile):
-            assert server.log.count("Accepted publickey") == logins
+            assert server.has_logged("Accepted publickey", logins)
 
 
 def test_host_key_is_verified_despite_the_hints(server):
     profile = profile_of(server, server.root)
     with logged_in(profile):
-        assert server.log.count("Accepted publickey") == 1
+        assert server.has_logged("Accepted publickey", 1)
     server.stop()
     server.new_host_key()
     server.start()
