@@ -237,6 +237,13 @@ READ_CALLS: tuple[str, ...] = (
 """The attributes that a read-only console can access."""
 WRITE_CALLS = tuple(name for name in dir(EtcdWriter) if name[0] != "_" and name not in READ_CALLS)
 """All other methods of `EtcdWriter`."""
+REQUESTS = (
+    *(name for name in READ_CALLS if name not in ("target", "on_disconnect", "close")),
+    *WRITE_CALLS,
+    *VERBATIM_READS,
+    *VERBATIM_CHANGES,
+)
+"""The methods that contact etcd."""
 
 
 def _needs_cluster(*_args: object, **_options: object) -> NoReturn:

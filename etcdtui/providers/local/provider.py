@@ -12,17 +12,14 @@ from pathlib import Path
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError, os_errors
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.etcd.rpc import dial
 from etcdtui.etcd.sockets import IoTasks
 from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.findings.versions import binary_defect, outdated_binary
 from etcdtui.model.health import Finding
 from etcdtui.model.location import Location
 from etcdtui.model.releases.versions import version_key
-from etcdtui.polling import wait_until
 from etcdtui.providers.base import Provider
 from etcdtui.providers.child_process import run_program
-from etcdtui.providers.endpoints import target
 from etcdtui.providers.inspection import NodeAccess
 from etcdtui.providers.local import logs
 from etcdtui.providers.local.binaries import Binary, how_to_get_newer, version_of
@@ -32,13 +29,13 @@ from etcdtui.providers.local.cluster import (
 )
 from etcdtui.providers.local.cluster_file import CLUSTER_FILE, locked
 from etcdtui.providers.local.data_dir import LocalArchive
+from etcdtui.providers.local.endpoint import dial_node
 from etcdtui.providers.local.history import LocalHistory
 from etcdtui.providers.local.leftovers import LocalLeftovers
 from etcdtui.providers.local.lifecycle import LocalLifecycle
-from etcdtui.providers.local.node import LocalNode, send, wait_for_exit
+from etcdtui.providers.local.node import send, wait_for_exit
 from etcdtui.providers.local.node_config import read_config, read_data_use
 from etcdtui.providers.local.node_lock import LocalLocking
-from etcdtui.providers.local.ports import accepts, port_of
 from etcdtui.providers.local.provisioning import LocalProvisioning
 from etcdtui.providers.local.reconfigure import LocalSettings
 from etcdtui.providers.machine import this_machine
@@ -56,16 +53,6 @@ Followers exit in about 10 ms. The leader would spend 7 s trying to transfer lea
 already exited (TransferLeadership in ``server/etcdserver/server.go``). Killing it earlier loses nothing,
 because all acknowledged writes are in its WAL.
 """
-
-
-_PORT_RELEASE_TIMEOUT = 2.0
-"""Time in seconds during which the kernel may still accept connections for a killed etcd."""
-
-
-def _port_used_by_other_process(node: LocalNode) -> bool:
-    """Return whether another process is listening on the client port of a stopped node."""
-    port = port_of(node.spec.client_url)
-    return not wait_until(lambda: node.process() or not accepts(port), _PORT_RELEASE_TIMEOUT, 0.05)
 
 
 class LocalProvider(Provider, Observer):
@@ -131,16 +118,7 @@ class LocalProvider(Provider, Observer):
         return tuple(node.spec.client_url for node in self._cluster.nodes.values())
 
     def dial(self, url: str) -> EtcdWriter:
-        """Return the API client for a client URL.
-
-        Raises ProviderError if the URL is invalid or is served by a different etcd, which happens when the
-        cluster directory is a copy.
-        """
-        listener = next((node for node in self._cluster.nodes.values() if node.spec.client_url == url), None)
-        if listener is not None and _port_used_by_other_process(listener):
-            text = f"{url}: the process listening there does not use the data in {listener.data_dir}"
-            raise ProviderError(text, "open the directory from which this one was copied")
-        return dial(target(url))
+        return dial_node(self._cluster, url)
 
     def node_access(self, node: str) -> NodeAccess:
         def run(argv: Sequence[str], timeout: float) -> str:

@@ -1,24 +1,27 @@
 """Local cluster directories that were copied, or whose data is on another disk."""
 
 import shutil
+from contextlib import closing
 from pathlib import Path
 
 import pytest
 
 from etcdtui.errors import EtcdtuiError, ProviderError
 from etcdtui.providers.local.provider import LocalProvider
-from tests.providers.local.support import etcdctl
+from tests.providers.local.support import etcdctl, wait_healthy
 from tests.support.consoles import cluster, console, do, done, prepare, ready
 
 pytestmark = pytest.mark.timeout(120)
+OTHER_ETCD = "does not use the data in"
 
 
 def test_copied_directory_does_not_act_on_the_original(tmp_path: Path) -> None:
     with cluster(tmp_path / "c") as provider:
+        wait_healthy(provider)
         shutil.copytree(tmp_path / "c", tmp_path / "copy", ignore_dangling_symlinks=True)
         copy = LocalProvider(tmp_path / "copy")
-        with pytest.raises(ProviderError, match="does not use the data in"):
-            copy.dial(copy.seeds()[0])
+        with closing(copy.dial(copy.seeds()[0])) as api, pytest.raises(ProviderError, match=OTHER_ETCD):
+            api.status(10)
         with (
             console(copy, tmp_path / "other") as session,
             pytest.raises(EtcdtuiError, match="the member list is not known"),
@@ -26,6 +29,20 @@ def test_copied_directory_does_not_act_on_the_original(tmp_path: Path) -> None:
             prepare(session, "remove-member", "n1")
         with console(provider, tmp_path) as session:
             assert len(ready(session).members) == 3
+
+
+def test_copy_that_was_opened_first_does_not_act_on_the_original(tmp_path: Path) -> None:
+    with cluster(tmp_path / "c", 1, launch=False) as provider:
+        shutil.copytree(tmp_path / "c", tmp_path / "copy")
+        copy = LocalProvider(tmp_path / "copy")
+        (url,) = copy.seeds()
+        with closing(copy.dial(url)) as of_copy, closing(provider.dial(url)) as own:
+            provider.launch()
+            wait_healthy(provider)
+            own.put(b"color", b"blue", 20)
+            with pytest.raises(ProviderError, match=OTHER_ETCD):
+                of_copy.put(b"color", b"red", 20)
+        assert etcdctl(provider, "get", "color", "--print-value-only").strip() == "blue"
 
 
 def test_symlinked_data_dir_stays_on_its_disk(tmp_path: Path) -> None:

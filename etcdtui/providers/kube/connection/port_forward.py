@@ -28,7 +28,7 @@ from etcdtui.errors import (
     Unreachable,
     os_errors,
 )
-from etcdtui.etcd.api import READ_CALLS, VERBATIM_CHANGES, VERBATIM_READS, WRITE_CALLS, EtcdWriter
+from etcdtui.etcd.api import READ_CALLS, REQUESTS, VERBATIM_READS, EtcdWriter
 from etcdtui.etcd.sockets import Listener, delete_directory, make_directory, new_path, shut_down
 from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.connection.access import Access
@@ -321,10 +321,6 @@ class PortForwards:
         delete_directory(self.directory)
 
 
-CALLS = tuple(name for name in (*READ_CALLS, *WRITE_CALLS) if name != "target")
-CALLS += (*VERBATIM_READS, *VERBATIM_CHANGES)
-
-
 class _Tunneled:
     """Wraps an endpoint so that connection failures raise the error of its port-forward."""
 
@@ -335,12 +331,10 @@ class _Tunneled:
         other: EtcdWriter | None,
         connection_error: Callable[[], str],
     ) -> None:
-        self.target = inner.target
-        for name in CALLS:
-            call = getattr(inner, name)
-            if name not in ("close", "on_disconnect"):
-                call = _with_forward_errors(name, call, forward, connection_error)
-                call = _with_fallback(call, getattr(other, name), forward) if other is not None else call
+        self.target, self.on_disconnect, self.close = inner.target, inner.on_disconnect, inner.close
+        for name in REQUESTS:
+            call = _with_forward_errors(name, getattr(inner, name), forward, connection_error)
+            call = _with_fallback(call, getattr(other, name), forward) if other is not None else call
             setattr(self, name, call)
 
 
