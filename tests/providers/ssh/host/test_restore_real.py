@@ -10,7 +10,7 @@ from unittest import mock
 import psutil
 import pytest
 
-from etcdtui.errors import NodeError
+from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.ops.arguments.recovery import RestoreNode
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.plan import Outcome, Rollback, all_args
@@ -22,7 +22,7 @@ from etcdtui.providers.ssh.connection.commands import upload
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.tasks import parallel
 from tests.providers.ssh.stage import run_to_its_end
-from tests.support.consoles import do, done, prepare, ready
+from tests.support.consoles import cut_off, do, done, prepare, ready
 from tests.support.timeouts import scaled_timeout
 from tests.support.tools import missing
 from tests.support.waiting import wait_until
@@ -147,3 +147,24 @@ def test_unchanged_data_is_salvaged_once(stage, tmp_path):
         done(result)
         assert any("have not changed" in step.text for step in result.step_results)
         assert not writer.verify().lost
+
+
+@pytest.mark.slow
+def test_node_that_an_interrupted_restore_has_emptied_is_not_started(stage, tmp_path, monkeypatch):
+    with closing(stage.session(stage.boot)) as session:
+        run_to_its_end(session)
+        old = ready(session, 3).cluster_id
+        done(do(session, "snapshot-save", directory=str(tmp_path / "saved")))
+        (file,) = (tmp_path / "saved").glob("*.db")
+        plan = prepare(session, "restore", options={"snapshot": str(file)})
+        cut_off(session, plan, [step.verb for step in plan.steps].index("node.restore"), "new")
+
+    # A colleague has never seen the members, and has only the records on the hosts.
+    shutil.rmtree(stage.root / "plans")
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path / "colleague"))
+    with closing(stage.session(stage.boot)) as colleague:
+        wait_until(lambda: colleague.settled().unfinished, "the record is read")
+        with pytest.raises(GuardRefused, match="the newest data may be in its archives"):
+            prepare(colleague, "start-node", "n1")
+        done(do(colleague, "take-over"))
+        assert ready(colleague, 3).cluster_id == old
