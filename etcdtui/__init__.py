@@ -1,3 +1,3 @@
 """etcdtui, a terminal operations console for etcd clusters."""
 
-__version__ = "0.6.0"
+__version__ = "0.7.0.dev"
