@@ -59,9 +59,12 @@ def record_v2_keys(release, write) -> None:
         write("v2-served.json", {key: gateway.v2("GET", key) for key in (*V2_KEYS, "/pg/config")})
         etcdctl(provider.seeds(), "snapshot", "save", str(release.home / "v2.db"))
         target = "--local", "--dir", str(provider.directory)
-        _require(release.run("restore", "v2.db", "--yes", "--override=demo", *target))
-    (file,) = release.state("snapshots/*/*.v2")
-    write("saved.v2", file.read_text())
+        words = ("restore", "v2.db", "--yes", "--override=demo", *target)
+        with release.start(*words, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL) as restore:
+            # The file appears whole, and is deleted when the plan has finished.
+            (file,) = wait_until(lambda: release.state("snapshots/*/*.v2"), "the v2 keys are saved", 120)
+            write("saved.v2", file.read_text())
+        assert restore.returncode == 0
 
 
 def record_held(release, write) -> None:
