@@ -34,10 +34,15 @@ class HostStage(Stage):
 
     boot_time = 8.0
 
-    def __init__(self, cli: Cli, provider: SshProvider, version: str, cluster: LabCluster) -> None:
-        super().__init__(cli, provider, version, 3, NAME)
+    def __init__(self, cli: Cli, config: Path, version: str, cluster: LabCluster) -> None:
+        super().__init__(cli, _connect(config), version, 3, NAME)
         self.lab = cluster.lab
         self.cluster = cluster
+        self._config = config
+
+    def reconnect(self) -> None:
+        self.provider.close()
+        self.provider = _connect(self._config)
 
     def etcdctl(self, *args: str, urls: list[str] | None = None) -> str:
         """Run etcdctl on the jump host, which can reach all members."""
@@ -142,11 +147,19 @@ class HostStaging:
         if "static" in cluster.kinds.values():
             cluster.give_kubelet(lab.spare)
         config = cli.config(yaml.safe_dump({"profiles": {NAME: lab.profile(lab.hosts)}}))
-        provider = open_provider(load(config).profiles[NAME])
-        assert isinstance(provider, SshProvider)
+        stage = HostStage(cli, config, version, cluster)
         try:
-            provider.connect(20)
-            wait_until(lambda: sum(bool(node.pid) for node in provider.nodes()) == 3, "three nodes")
-            yield HostStage(cli, provider, version, cluster)
+            yield stage
         finally:
-            provider.close()
+            stage.provider.close()
+
+
+def _connect(config: Path) -> SshProvider:
+    with contextlib.ExitStack() as on_error:
+        provider = open_provider(load(config).profiles[NAME])
+        on_error.callback(provider.close)
+        assert isinstance(provider, SshProvider)
+        provider.connect(20)
+        wait_until(lambda: sum(bool(node.pid) for node in provider.nodes()) == 3, "three nodes")
+        on_error.pop_all()
+    return provider

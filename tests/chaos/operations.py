@@ -3,7 +3,7 @@
 import contextlib
 import mmap
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from etcdtui.errors import Refused
@@ -37,6 +37,8 @@ class Operation:
     """
     online: bool = True
     """Whether writes must continue during the operation. Otherwise the writer runs only before it."""
+    moves_clients: bool = False
+    """Whether the clients must follow the preparation, so that the writer connects only afterwards."""
     options: tuple[str, ...] = ()
     """Additional etcd flags."""
     shrinks_to_one: bool = False
@@ -167,7 +169,8 @@ OPERATIONS: tuple[Operation, ...] = (
     Operation("update peer URLs", _another_port),
     Operation("certificates: renew", lambda _s: ["certs", "renew"], options=(PEER_TLS,), local=False),
     *(_round("CA", ROTATION, PEER_TLS, number) for number in (1, 2, 3)),
-    *(_round("TLS", ENABLING, NO_PEER_TLS, number) for number in (1, 2, 3)),
+    *(_round("TLS", ENABLING, NO_PEER_TLS, number) for number in (1, 2)),
+    replace(_round("TLS", ENABLING, NO_PEER_TLS, 3), moves_clients=True),
     Operation("change settings", lambda _s: ["settings", "set", "quota-backend-bytes=3GiB", "max-wals=6"]),
     Operation("change an address", _host_name, local=False),
     Operation("compact", lambda _s: ["compact", "--keep", "10"], _fill),

@@ -56,6 +56,9 @@ class Stage:
     boot_time = 2.5
     """Seconds in which rebooted members usually serve again."""
 
+    def reconnect(self) -> None:
+        """Follow a profile that a command has changed. Only hosts have one that can change."""
+
     # -- querying etcd ---------------------------------------------------------------------
 
     def etcdctl(self, *args: str, urls: list[str] | None = None) -> str:

@@ -140,6 +140,9 @@ def attempt(
         stage.clocks = random if clocks else None
         # The point's delay comes from the run's seed.
         seed = f"{operation.name} {size} {version} {point!r}"
+        if operation.moves_clients:
+            operation.prepare(stage)
+            stage.reconnect()
         writer = writing(stage, seed, compacts=not operation.needs_history)
         try:
             with writer:
@@ -149,7 +152,8 @@ def attempt(
                 if point.fault is Fault.DISK_SET_BACK:
                     # Do this while all nodes are up, because each one is frozen during its copy.
                     stage.keep_data()
-                operation.prepare(stage)
+                if not operation.moves_clients:
+                    operation.prepare(stage)
                 argv = operation.argv(stage)
                 must_serve = _must_serve(stage, operation, point)
                 with watching_quorum(stage, writer) if must_serve else contextlib.nullcontext(()) as losses:
