@@ -75,7 +75,7 @@ def test_released_snapshot_record_keeps_its_plain_values(file):
     plain = {key: value for key, value in json.loads(file.read_bytes()).items() if type(value) is not dict}
 
     assert isinstance(origin, Origin)
-    assert {key: getattr(origin, key) for key in plain} == plain
+    assert json.loads(json.dumps({key: getattr(origin, key) for key in plain})) == plain
 
 
 def test_facts_that_an_old_snapshot_record_lacks_are_unknown():

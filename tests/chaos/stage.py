@@ -57,7 +57,7 @@ class Stage:
     """Seconds in which rebooted members usually serve again."""
 
     def reconnect(self) -> None:
-        """Follow a profile that a command has changed. Only hosts have one that can change."""
+        """Connect with the current profile. Only the profile of hosts can change."""
 
     # -- querying etcd ---------------------------------------------------------------------
 
