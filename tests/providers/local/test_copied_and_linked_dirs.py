@@ -45,6 +45,21 @@ def test_copy_that_was_opened_first_does_not_act_on_the_original(tmp_path: Path)
         assert etcdctl(provider, "get", "color", "--print-value-only").strip() == "blue"
 
 
+def test_own_etcd_without_a_run_file_is_reached(tmp_path: Path) -> None:
+    """A console that is killed while it starts etcd leaves no run file."""
+    with cluster(tmp_path / "c", 1) as provider:
+        wait_healthy(provider)
+        run_file = tmp_path / "c/n1.run.json"
+        aside = run_file.rename(tmp_path / "aside")
+        try:
+            reopened = LocalProvider(tmp_path / "c")
+            with closing(reopened.dial(reopened.seeds()[0])) as api:
+                api.put(b"color", b"blue", 20)
+        finally:
+            aside.rename(run_file)
+        assert etcdctl(provider, "get", "color", "--print-value-only").strip() == "blue"
+
+
 def test_symlinked_data_dir_stays_on_its_disk(tmp_path: Path) -> None:
     """Covers archiving, unarchiving and a full restore."""
     disk = tmp_path / "disk"

@@ -1,4 +1,4 @@
-"""The search that saves the index of a snapshot."""
+"""The search for words in a snapshot, which avoids indexing its keys."""
 
 import subprocess
 import sys
